@@ -2,57 +2,122 @@ package io.quorate.cli.keys;
 
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.keystore.KeyPurpose;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.config.NodeConfig;
 import io.quorate.node.errors.OperatorException;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
-/** {@code quorate key restore --check}: shows whether a backup would restore a node as it is now. Writes nothing. */
-record BackupCheck(BackupArchive backup, Terminal terminal) {
+/** {@code quorate key restore --check}: shows whether a backup would restore a node that works. Writes nothing. */
+record BackupCheck(LoadedBackup backup, Terminal terminal) {
     private static final Columns LINE = new Columns("%-9s %s");
+    private static final String DAMAGED = "damaged";
     private static final String CURRENT = "current";
+
+    /** The backup has the file, and the node's own is damaged or lost. */
+    private static final String NEEDED = "needed";
 
     /**
      * Prints the state of each file.
      *
-     * @param config the settings of the node to compare with
-     * @throws OperatorException if the backup differs from that node's files
+     * @throws OperatorException if the backup is unusable
      */
-    void run(Optional<Path> config) {
-        if (config.isEmpty()) {
-            backup.files().keySet().forEach(name -> LINE.print(terminal, "intact", name));
-            terminal.print("the backup of " + backup.time() + " is intact. To see whether it is complete and current,"
-                    + " add --config with the node's settings, on the node's machine");
-            return;
-        }
-        SortedMap<String, String> states = compareWith(
-                NodeFiles.of(config.get(), terminal.environment()).archive().files());
-        states.forEach((name, state) -> LINE.print(terminal, state, name));
-        if (!states.values().stream().allMatch(CURRENT::equals)) {
-            throw OperatorException.failure(
-                    "the backup of " + backup.time()
-                            + " is out of date: leave the node's files as they are, and make a new one with quorate key backup, under another name");
-        }
-        terminal.print("the backup of " + backup.time() + " is complete and current");
+    void run() {
+        backup.archive()
+                .files()
+                .keySet()
+                .forEach(name -> LINE.print(terminal, backup.isDamaged(name) ? DAMAGED : "intact", name));
+        requireUsable();
+        terminal.print(title()
+                + " is intact. To see whether it is complete and current, and has the keys that the chain knows,"
+                + " add --config with the node's settings, on the node's machine");
     }
 
-    private SortedMap<String, String> compareWith(Map<String, byte[]> live) {
-        TreeSet<String> names = new TreeSet<>(live.keySet());
-        names.addAll(backup.files().keySet());
-        SortedMap<String, String> states = new TreeMap<>();
+    /**
+     * Prints how each file compares with that of a node, and with the chain.
+     *
+     * @param live the files of that node
+     * @throws OperatorException if the backup is unusable or out of date
+     */
+    void run(NodeConfig node, LoadedBackup live) throws InterruptedException {
+        List<PublicKey> own = Stream.of(live, backup)
+                .flatMap(files -> Stream.of(KeyPurpose.NODE, KeyPurpose.OPERATOR)
+                        .flatMap(purpose -> files.key(files.file(purpose.id())).stream()))
+                .toList();
+        Optional<ChainKeys> chain = ChainKeys.of(node, own);
+        TreeSet<String> names = new TreeSet<>(live.archive().files().keySet());
+        names.addAll(backup.archive().files().keySet());
+        List<String> needed = new ArrayList<>();
+        boolean current = true;
         for (String name : names) {
-            if (!backup.files().containsKey(name)) {
-                states.put(name, "missing");
-            } else if (!live.containsKey(name)) {
-                states.put(name, "obsolete");
+            String state = state(name, live, chain);
+            LINE.print(terminal, state, name);
+            if (state.equals(NEEDED)) {
+                needed.add(name);
             } else {
-                states.put(name, Arrays.equals(live.get(name), backup.files().get(name)) ? CURRENT : "outdated");
+                current &= state.equals(CURRENT);
             }
         }
-        return states;
+        List<String> problems = new ArrayList<>(backup.problems(LoadedBackup.needsConsensusKey(node)));
+        chain.ifPresent(keys -> problems.addAll(keys.problems(backup, node)));
+        String keep = needed.isEmpty()
+                ? ""
+                : ". Keep it: the node has lost or damaged its own " + String.join(", ", needed)
+                        + ". To get that back, see docs/operate/recovery.md";
+        requireNone(problems, keep);
+        if (!current) {
+            throw OperatorException.failure(title() + " is out of date"
+                    + (needed.isEmpty()
+                            ? ": leave the node's files as they are, and make a new one with quorate key backup, under another name"
+                            : keep));
+        }
+        terminal.print(title()
+                + (needed.isEmpty() ? " is complete and current" : " is usable" + keep)
+                + (chain.isEmpty() ? ". The node has not run yet, so the keys were not compared with the chain" : ""));
+    }
+
+    private String state(String name, LoadedBackup live, Optional<ChainKeys> chain) {
+        Map<String, byte[]> saved = backup.archive().files();
+        Map<String, byte[]> present = live.archive().files();
+        if (!saved.containsKey(name)) {
+            return "missing";
+        }
+        if (backup.isDamaged(name)) {
+            return DAMAGED;
+        }
+        boolean lost = backup.key(name)
+                .filter(key ->
+                        !live.has(key) && chain.map(keys -> keys.uses(key)).orElse(!present.containsKey(name)))
+                .isPresent();
+        if (lost || live.isDamaged(name)) {
+            return NEEDED;
+        }
+        if (!present.containsKey(name)) {
+            return "obsolete";
+        }
+        return Arrays.equals(present.get(name), saved.get(name)) ? CURRENT : "outdated";
+    }
+
+    /** Judges the backup by itself. */
+    void requireUsable() {
+        requireNone(backup.problems(backup.needsConsensusKey(terminal.environment())), "");
+    }
+
+    private void requireNone(List<String> problems, String more) {
+        if (!problems.isEmpty()) {
+            throw OperatorException.failure(title() + " cannot restore a working node: " + String.join("; ", problems)
+                    + ". If the node works, make a new one with quorate key backup; otherwise try an earlier one, or see"
+                    + " docs/operate/lost-key.md" + more);
+        }
+    }
+
+    private String title() {
+        return "the backup of " + backup.archive().time();
     }
 }

@@ -54,6 +54,12 @@ final class BackupCommand implements Callable<Integer> {
         NodeConfig node = files.node();
         BackupArchive archive = files.archive();
         try (Passphrase passphrase = passphrase(node)) {
+            List<String> problems =
+                    new LoadedBackup(archive, passphrase).problems(LoadedBackup.needsConsensusKey(node));
+            if (!problems.isEmpty()) {
+                throw OperatorException.failure("nothing was written, because it could not restore a working node: "
+                        + String.join("; ", problems) + ". Keep your earlier backup, and see docs/operate/recovery.md");
+            }
             FileErrors.explain("cannot write " + out, () -> PrivateFile.write(out, archive.seal(passphrase, cost)));
         }
         archive.files().keySet().forEach(name -> LINE.print(terminal, "saved", name));

@@ -66,13 +66,13 @@ final class RestoreCommand implements Callable<Integer> {
 
     @Option(
             names = "--check",
-            description = "Write nothing, but test the backup. Exit status 1 means that it is damaged or out of date.")
+            description = "Write nothing, but test the backup. Exit status 1 means that it is unusable or out of date.")
     private boolean check;
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "With --check: the settings of the node to compare the backup with.")
+            description = "With --check: the settings of the node with whose files and chain to compare the backup.")
     private Optional<Path> config = Optional.empty();
 
     @Mixin
@@ -83,23 +83,29 @@ final class RestoreCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         if (check ? directory.isPresent() || absolutePaths || force.isGiven() : config.isPresent()) {
             throw OperatorException.usage(
                     check
                             ? "--check writes nothing: omit --dir, --absolute-paths and --force"
                             : "--config requires --check");
         }
-        BackupArchive archive;
+        LoadedBackup backup;
         try (Passphrase passphrase = PassphraseSource.read(passphraseFile, terminal.environment())
                 .orElseThrow(() -> OperatorException.usage(
                         "the backup is encrypted: give --passphrase-file, or set " + PassphraseSource.VARIABLE))) {
-            archive = FileErrors.explain("cannot read " + in, () -> BackupArchive.open(in, passphrase));
+            backup = new LoadedBackup(
+                    FileErrors.explain("cannot read " + in, () -> BackupArchive.open(in, passphrase)), passphrase);
+            if (config.isPresent()) {
+                compare(backup, NodeFiles.of(config.get(), terminal.environment()), passphrase);
+                return 0;
+            }
         }
         if (check) {
-            new BackupCheck(archive, terminal).run(config);
+            new BackupCheck(backup, terminal).run();
             return 0;
         }
+        BackupArchive archive = backup.archive();
         requireInsideDirectory(archive);
         List<String> absent = archive.files().keySet().stream()
                 .filter(name -> isAbsent(name, archive))
@@ -115,11 +121,21 @@ final class RestoreCommand implements Callable<Integer> {
             }
             LINE.print(terminal, absent.contains(name) ? "restored" : "in place", file);
         });
-        showTokens(Tokens.directory(place(archive.basePath())), archive.time());
+        showTokens(backup.tokens(), Tokens.directory(place(archive.basePath())), archive.time());
+        // Its other files may be all that is left, so they are restored first.
+        new BackupCheck(backup, terminal).requireUsable();
         terminal.print(
                 "Make sure that the old machine can never start again. Then check that the passphrase is in the file that the"
                         + " setting passphrase-file names, and run: quorate --config " + place(archive.settings()));
         return 0;
+    }
+
+    /** The node's keys are loaded with its own passphrase, or those of another node would look damaged. */
+    private void compare(LoadedBackup backup, NodeFiles live, Passphrase given) throws InterruptedException {
+        try (Passphrase own = PassphraseSource.read(live.node().identity().passphraseFile(), terminal.environment())
+                .orElse(given)) {
+            new BackupCheck(backup, terminal).run(live.node(), new LoadedBackup(live.archive(), own));
+        }
     }
 
     private Path place(String name) {
@@ -168,10 +184,7 @@ final class RestoreCommand implements Callable<Integer> {
                 + ", even if that is a revoked token or a replaced key");
     }
 
-    private void showTokens(Path tokens, Instant time) {
-        List<Token> valid = Tokens.load(tokens).list().stream()
-                .filter(token -> !token.isExpiredAt(Instant.now()))
-                .toList();
+    private void showTokens(List<Token> valid, Path tokens, Instant time) {
         valid.forEach(
                 token -> LINE.print(terminal, "token", token.name() + " (" + String.join(", ", token.scopes()) + ")"));
         if (!valid.isEmpty()) {

@@ -2,7 +2,12 @@ package io.quorate.cli.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.rpc.TokenAnswers.Token;
 import io.quorate.cli.CommandResult;
+import io.quorate.crypto.keystore.Passphrase;
+import io.quorate.crypto.keystore.ScryptCost;
+import io.quorate.node.config.PassphraseSource;
+import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.runtime.FileTrees;
 import io.quorate.storage.BasePath;
 import java.io.IOException;
@@ -12,9 +17,13 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** recovery.md: {@code quorate key backup} and {@code restore}, on the files of a validator that has never run. */
 class BackupCommandsTest {
@@ -136,6 +145,53 @@ class BackupCommandsTest {
                         "outdated  /",
                         "out of date");
         assertThat(FileTrees.describe(directory)).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "keystore/consensus.json, removed",
+        "keystore/consensus.json, cut",
+        "keystore/consensus.json, swapped",
+        "keystore/operator.json, cut",
+        "tokens/ci.json, cut"
+    })
+    void aFileThatTheNodeHasLostMakesNoBadBackupGoodAndNoGoodOneBad(String name, String fault) throws IOException {
+        Tokens.load(directory.resolve("old/data/tokens"))
+                .create(
+                        new Token(
+                                "ci",
+                                List.of("read"),
+                                0,
+                                "operator",
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty()),
+                        Tokens.hash("secret"),
+                        Optional.empty());
+        run(0, "key backup --config DIR/old/node.toml --out DIR/good.backup");
+        Path file = directory.resolve("old/data/" + name);
+        switch (fault) {
+            case "removed" -> Files.delete(file);
+            case "cut" -> Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 50));
+            default -> Files.write(file, Files.readAllBytes(file.resolveSibling("node.json")));
+        }
+        assertThat(run(1, "key backup --config DIR/old/node.toml --out DIR/bad.backup"))
+                .contains(name);
+        try (Passphrase passphrase = PassphraseSource.read(Optional.of(directory.resolve("old/passphrase")), Map.of())
+                .orElseThrow()) {
+            // As an earlier release has written it.
+            BackupArchive bad =
+                    NodeFiles.of(directory.resolve("old/node.toml"), Map.of()).archive();
+            Files.write(directory.resolve("bad.backup"), bad.seal(passphrase, ScryptCost.DEFAULT));
+        }
+        String restore = "key restore --passphrase-file DIR/old/passphrase --in DIR/";
+        String check = " --check --config DIR/old/node.toml";
+
+        for (String options : List.of(check, " --check", " --dir DIR/new --absolute-paths")) {
+            assertThat(run(1, restore + "bad.backup" + options))
+                    .containsPattern("cannot restore a working node: .*" + name);
+        }
+        assertThat(run(0, restore + "good.backup" + check)).contains("needed    data/" + name, "is usable. Keep it");
     }
 
     @Test

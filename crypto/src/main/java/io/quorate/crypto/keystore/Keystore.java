@@ -1,6 +1,7 @@
 package io.quorate.crypto.keystore;
 
 import io.quorate.crypto.file.FilePresence;
+import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import java.io.IOException;
@@ -77,6 +78,24 @@ public final class Keystore {
     public Optional<KeyEntry> load(String name, Optional<Passphrase> passphrase) {
         Path path = path(name);
         return read(path).map(file -> entry(path, file, passphrase));
+    }
+
+    /** Like {@link #load(String, Optional)}, for the content of a key file. The path only appears in errors. */
+    public static KeyEntry load(Path path, byte[] content, Optional<Passphrase> passphrase) {
+        return entry(path, parse(content).orElseThrow(() -> corrupted(path)), passphrase);
+    }
+
+    /** The purpose that the content of a file states, if it is that of a key file. */
+    public static Optional<KeyPurpose> purposeOf(byte[] content) {
+        return parse(content).map(KeyFile::purpose);
+    }
+
+    private static Optional<KeyFile> parse(byte[] content) {
+        try {
+            return KeyFileFormat.read(TextFile.content(content, "the key file"));
+        } catch (FileSystemException e) {
+            return Optional.empty();
+        }
     }
 
     /** Reads the public part of the key with this name, if it exists. Needs no passphrase. */

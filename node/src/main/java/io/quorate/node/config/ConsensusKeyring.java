@@ -33,7 +33,7 @@ public final class ConsensusKeyring implements VotingKeys {
     private static final String OLD = "consensus-old";
 
     /** The names under which a validator's keys may be stored. */
-    static final List<String> NAMES = List.of(CURRENT, NEXT, OLD);
+    public static final List<String> NAMES = List.of(CURRENT, NEXT, OLD);
 
     private final Optional<Keystore> keystore;
     private final Optional<Passphrase> passphrase;

@@ -32,7 +32,7 @@ public record MemberInstance(PublicKey key, List<String> prefixes, boolean revok
     }
 
     /** The full name of the instance that signs the writes of another one at a node which lacks that one's key. */
-    static String delegateName(String instance, PublicKey nodeKey) {
+    public static String delegateName(String instance, PublicKey nodeKey) {
         String local = Names.local(instance);
         String suffix = ".node-"
                 + Sha256.hash(Encoding.utf8(instance), nodeKey.toBytes())

@@ -110,7 +110,8 @@ class RecoveryTest {
         loseDisk(three);
         loseDisk(four);
         String diagnose = lines(Step.DIAGNOSE).strip().substring("quorate ".length());
-        Await.until("the halt", all::toString, () -> one.run(diagnose).status() == 1);
+        Await.until("the halt", all::toString, () -> one.run(diagnose).out().contains("no_quorum"));
+        assertThat(one.run(diagnose).status()).isOne();
         assertThat(one.run(diagnose).out()).containsPattern("start validator-3.*validator-4");
         three.follow(lines(Step.RESTORE));
         awaitBlocks(one, three); // so both restored validators sign
@@ -229,6 +230,7 @@ class RecoveryTest {
                 cp tls-cert.pem authority.pem; rm node.backup
                 printf '%s\\n' 'rpc-tls-cert = "tls-cert.pem"' 'rpc-tls-key = "tls-key.pem"' 'module = ["counter.jar"]' >> node.toml
                 """);
+        machine.follow("echo rpc-port = " + machine.client().url().getPort() + " >> node.toml");
         assertThat(machine.follow(lines(Step.BACK_UP))).contains("left out  the signing journal");
         assertThat(machine.follow(lines(Step.CHECK_BACKUP))).contains("is complete and current");
         return "kv put shop-mode open --rpc "

@@ -25,9 +25,11 @@ record Diagnosis(Health health) {
         return health.finalizing() && !NodeSigning.valueOf(health.signing()).isFault();
     }
 
-    /** Whether the node finalizes and reports no fault of its own, such as a damaged database. */
+    /** Whether the node finalizes and reports no fault of its own, such as a damaged database or an owner key beside it. */
     boolean isHealthy() {
-        return health.finalizing() && health.healthy();
+        return health.finalizing()
+                && health.healthy()
+                && findings().stream().noneMatch(one -> one.level().equals("critical"));
     }
 
     /**

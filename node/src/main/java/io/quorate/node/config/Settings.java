@@ -18,8 +18,10 @@ public final class Settings {
 
     private final Map<String, Resolved<?>> values;
     private final SettingOrigins origins;
+    private final Optional<Path> file;
 
-    private Settings(Map<String, Resolved<?>> values, SettingOrigins origins) {
+    private Settings(Map<String, Resolved<?>> values, SettingOrigins origins, Optional<Path> file) {
+        this.file = file;
         this.values = values;
         this.origins = origins;
     }
@@ -56,7 +58,7 @@ public final class Settings {
      */
     public static Settings read(
             Optional<Path> config, Map<String, String> environment, Map<String, String> options, Problems problems) {
-        return merge(layers(config, environment, options), problems);
+        return merge(layers(config, environment, options), file(config, environment), problems);
     }
 
     /** The settings of a node whose operator has given none. */
@@ -64,11 +66,20 @@ public final class Settings {
         return of(Optional.empty(), Map.of(), Map.of());
     }
 
-    private static List<SettingsLayer> layers(
-            Optional<Path> config, Map<String, String> environment, Map<String, String> options) {
-        Optional<Path> file = config.or(() -> Optional.ofNullable(environment.get(CONFIG_VARIABLE))
+    /** The TOML file that was read, if any. */
+    public Optional<Path> file() {
+        return file;
+    }
+
+    private static Optional<Path> file(Optional<Path> config, Map<String, String> environment) {
+        return config.or(() -> Optional.ofNullable(environment.get(CONFIG_VARIABLE))
                 .filter(text -> !text.isEmpty())
                 .map(Path::of));
+    }
+
+    private static List<SettingsLayer> layers(
+            Optional<Path> config, Map<String, String> environment, Map<String, String> options) {
+        Optional<Path> file = file(config, environment);
         List<SettingsLayer> layers = new ArrayList<>();
         layers.add(SettingsLayer.defaults());
         file.ifPresent(path -> layers.add(SettingsLayer.toml(path, config.isPresent() ? "--config" : CONFIG_VARIABLE)));
@@ -77,7 +88,7 @@ public final class Settings {
         return layers;
     }
 
-    private static Settings merge(List<SettingsLayer> layers, Problems problems) {
+    private static Settings merge(List<SettingsLayer> layers, Optional<Path> file, Problems problems) {
         Map<String, SettingsLayer.Entry> entries = new TreeMap<>();
         for (SettingsLayer settingsLayer : layers) {
             settingsLayer.problems().forEach(problems::add);
@@ -96,7 +107,7 @@ public final class Settings {
                 }
             });
         }
-        return new Settings(values, new SettingOrigins(layers));
+        return new Settings(values, new SettingOrigins(layers), file);
     }
 
     /**

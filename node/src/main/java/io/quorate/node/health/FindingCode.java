@@ -24,6 +24,7 @@ public enum FindingCode {
     NO_QUORUM(Severity.CRITICAL, Fails.BOTH, "No quorum: too little voting power is present"),
     STALLED(Severity.CRITICAL, Fails.BOTH, "Finality has stalled"),
     DAMAGED(Severity.CRITICAL, Fails.HEALTH, "This node's database is damaged"),
+    OWNER_KEY(Severity.CRITICAL),
     STOPPED(Severity.WARNING, Fails.BOTH, "This node is stopped"),
     BEHIND(Severity.WARNING, Fails.BOTH, "This node is behind"),
     CATCHING_UP(Severity.WARNING, Fails.READY, "This node is catching up"),

@@ -5,6 +5,7 @@ import io.quorate.chain.ChainQueries;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.DevelopmentAdmission;
+import io.quorate.node.config.NodeConfig;
 import io.quorate.node.health.ChainHeadroom;
 import io.quorate.node.health.DiskMonitor;
 import io.quorate.node.health.DiskSpace;
@@ -14,6 +15,7 @@ import io.quorate.node.health.LostTolerance;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeReadings;
 import io.quorate.node.health.Overload;
+import io.quorate.node.health.OwnerKeySearch;
 import io.quorate.node.health.UpgradeStatus;
 import io.quorate.node.log.DiskLog;
 import io.quorate.node.log.HealthLog;
@@ -28,11 +30,15 @@ import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.sync.Retention;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.SigningState;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs a node's periodic work: reports of its health, pruning, and the checks of its disk and of upgrades. */
 final class PeriodicChecks {
@@ -40,6 +46,8 @@ final class PeriodicChecks {
 
     /** Longer than the others, because the check reads the balances of all members. */
     private static final Duration FINDINGS_INTERVAL = Duration.ofSeconds(5);
+
+    private static final Duration OWNER_KEYS_INTERVAL = Duration.ofSeconds(10);
 
     private final Wiring parts;
     private final Published published;
@@ -89,10 +97,25 @@ final class PeriodicChecks {
                 readiness.check(state, replica.head().time(), replica.signing() == SigningState.SIGNING);
             }
         });
+        if (!parts.node.genesis.development()) {
+            searchOwnerKeys(parts.node.config, resources);
+        }
         DiskLog diskLog = new DiskLog();
         resources
                 .add(TimerThread.named("disk-monitor"))
                 .every(DiskMonitor.INTERVAL, () -> diskLog.report(storage.diskMonitor.sample()));
+    }
+
+    private void searchOwnerKeys(NodeConfig config, Resources resources) {
+        Stream<Path> homes = Stream.of(
+                        config.settings().file(), config.identity().passphraseFile())
+                .flatMap(Optional::stream)
+                .map(file -> file.toAbsolutePath().resolveSibling(""));
+        OwnerKeySearch owners = new OwnerKeySearch(
+                Stream.concat(homes, Stream.of(storage.base.root())).collect(Collectors.toCollection(TreeSet::new)));
+        owners.search();
+        parts.monitoring.warningSources.add(owners::findings);
+        resources.add(TimerThread.named("owner-keys")).every(OWNER_KEYS_INTERVAL, owners::search);
     }
 
     private void report() {

@@ -233,6 +233,7 @@ public final class InProcessCluster implements AutoCloseable {
                 GenesisFile.read(Files.write(genesisFile(), builder.developmentChain.orElseGet(builder::genesisFile)));
         this.fullNodes = List.copyOf(builder.fullNodes);
         if (!genesis.development()) {
+            PrivateFile.createDirectories(passphraseFile().getParent());
             PrivateFile.write(passphraseFile(), PASSPHRASE.getBytes(StandardCharsets.UTF_8));
         }
         builder.founders.keySet().forEach(this::storeKeys);
@@ -258,7 +259,8 @@ public final class InProcessCluster implements AutoCloseable {
     }
 
     private Path passphraseFile() {
-        return directory.resolve("passphrase");
+        // Not beside the owner keys, or each node would have the finding owner_key.
+        return directory.resolve("secrets/passphrase");
     }
 
     // ---- files and keys

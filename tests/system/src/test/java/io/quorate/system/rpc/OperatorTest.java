@@ -36,6 +36,13 @@ class OperatorTest {
                     .as("the node was started without the setting owner of its node.toml")
                     .containsPattern("member +this node's consensus key belongs to member validator-1");
 
+            CommandResult besideTheOwnerKey = machine.run("diagnose");
+            assertThat(besideTheOwnerKey.out()).containsPattern("critical +owner_key");
+            assertThat(besideTheOwnerKey.status()).isOne();
+            client.awaitStatus("/health", 200);
+            Files.move(machine.file("owner"), elsewhere.resolve("owner"));
+            client.await("the key's removal", () -> machine.run("diagnose").status() == 0);
+
             Rpc anonymous = client.with(Optional.empty());
             assertThat(anonymous
                             .post(Rpc.body("kv.put", Map.of("key", "k", "value", "v")))

@@ -15,7 +15,6 @@ import io.quorate.node.health.LostTolerance;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeReadings;
 import io.quorate.node.health.Overload;
-import io.quorate.node.health.OwnerKeySearch;
 import io.quorate.node.health.UpgradeStatus;
 import io.quorate.node.log.DiskLog;
 import io.quorate.node.log.HealthLog;

@@ -1,8 +1,10 @@
-package io.quorate.node.health;
+package io.quorate.node.runtime;
 
 import io.quorate.crypto.file.SmallFile;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.keystore.Keystore;
+import io.quorate.node.health.Finding;
+import io.quorate.node.health.FindingCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -18,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * Looks for an owner key beside a node's files, where the node's intruder would find it (findings.md, An owner key beside the
  * node). One thread searches; any thread may read.
  */
-public final class OwnerKeySearch {
+final class OwnerKeySearch {
     private static final int MAX_ENTRIES = 1_000;
 
     /** More than a key file of any scheme has. */
@@ -28,12 +30,12 @@ public final class OwnerKeySearch {
     private volatile Optional<Path> found = Optional.empty();
 
     /** Searches these directories, and those directly in them. */
-    public OwnerKeySearch(Collection<Path> directories) {
+    OwnerKeySearch(Collection<Path> directories) {
         this.directories = List.copyOf(directories);
     }
 
     /** Reads the disk. Only the log may name a path. */
-    public void search() {
+    void search() {
         Optional<Path> now = directories.stream()
                 .flatMap(directory -> find(directory, 1).stream())
                 .findFirst();
@@ -45,12 +47,14 @@ public final class OwnerKeySearch {
     }
 
     /** The result of the last search. */
-    public List<Finding> findings() {
+    List<Finding> findings() {
         return found.stream()
                 .map(
-                        file -> FindingCode.OWNER_KEY.found(
+                        file -> new Finding(
+                                FindingCode.OWNER_KEY,
                                 "an owner key lies beside this node's files, so whoever breaks into this machine may take over its member",
-                                "move the file that this node's log names, and its passphrase, off this machine, and keep them offline"))
+                                Optional.of(
+                                        "move the file that this node's log names, and its passphrase, off this machine, and keep them offline")))
                 .toList();
     }
 

@@ -1,4 +1,4 @@
-package io.quorate.node.health;
+package io.quorate.node.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

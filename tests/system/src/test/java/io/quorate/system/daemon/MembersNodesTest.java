@@ -45,6 +45,12 @@ class MembersNodesTest {
             assertThat(second.succeed("log append orders two --id 2" + token)).contains("entry 2 to old/orders");
             second.succeed("token create till --scope append:sales --from " + exact);
             assertThat(second.succeed(sale)).contains("entry 1 to old/sales");
+            old.succeed("log share partners --writers successor --retention 1d");
+            successor.awaitBlockAbove(old.height());
+            Path depot = successor.file("depot.token");
+            successor.succeed("token create depot --scope append:old/partners --out " + depot);
+            assertThat(successor.succeed("log append old/partners x --rpc-token-file " + depot))
+                    .contains("entry 1 to old/partners");
             List.of(second).forEach(Machine::close);
 
             assertThat(successor.run("instance register old/shop --delegate").err())

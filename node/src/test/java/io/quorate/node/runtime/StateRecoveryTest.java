@@ -339,6 +339,25 @@ class StateRecoveryTest {
         }
     }
 
+    /** A read beyond the end of a mapped file fails as that of a bad sector does. */
+    @Test
+    void blocksAreExecutedAsUsualIfTheTreeBecomesUnreadable() throws IOException {
+        List<String> rebuilds = new CopyOnWriteArrayList<>();
+        try (BasePath base = BasePath.open(directory);
+                RocksBlockStore store = open(base)) {
+            store.onTreeRebuild(damage -> rebuilds.add(damage.getMessage()));
+            grow(store, 20);
+            checkpoint(store);
+            grow(store, 1);
+            Files.write(directory.resolve(FIRST_TREE), new byte[0]);
+
+            grow(store, 5);
+
+            assertThat(rebuilds).singleElement().asString().contains("cannot read tree-000000001");
+            assertThat(differences(store)).isEmpty();
+        }
+    }
+
     private Optional<TreeDamageException> treeDamage(BasePath base) {
         try (RocksBlockStore store = RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.SMALL)) {
             return store.treeDamage();

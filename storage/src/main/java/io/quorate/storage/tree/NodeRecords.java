@@ -44,15 +44,17 @@ abstract class NodeRecords {
         }
         int number = (int) (address >>> (Integer.SIZE + KIND_BITS));
         byte[] record = new byte[length(kind(address))];
+        int end = record.length - Integer.BYTES;
         try {
             part(number).get((int) address, record);
+            if ((int) INT.get(record, end) != checksum(record, end, address)) {
+                throw new TreeDamageException("checksum mismatch in " + name(number) + " at offset " + (int) address);
+            }
         } catch (IndexOutOfBoundsException | InternalError e) {
-            // Java reports an I/O error of a mapped file as an InternalError.
+            // After an I/O error, a read of a mapped file returns wrong bytes. Java throws its InternalError later,
+            // when
+            // the exception above is made. So that must happen inside the try, or the error would hit a caller.
             throw new TreeDamageException("cannot read " + name(number) + " at offset " + (int) address);
-        }
-        int end = record.length - Integer.BYTES;
-        if ((int) INT.get(record, end) != checksum(record, end, address)) {
-            throw new TreeDamageException("checksum mismatch in " + name(number) + " at offset " + (int) address);
         }
         return kind(address) == BRANCH ? new StoredBranch(record) : new Bucket(record, kind(address));
     }

@@ -86,12 +86,23 @@ final class TreeFile {
             throw new TreeDamageException(name(number) + " is missing");
         }
         FileDirectory.Mapping mapping = directory.map(name(number));
-        Optional<Footer> footer = Footer.decode(mapping.bytes()).filter(found -> found.number() == number);
-        if (footer.isEmpty()) {
+        try {
+            return new TreeFile(mapping, footerOf(mapping.bytes(), number));
+        } catch (TreeDamageException e) {
             mapping.unmap().run();
-            throw new TreeDamageException(name(number) + " has an invalid footer");
+            throw e;
         }
-        return new TreeFile(mapping, footer.get());
+    }
+
+    private static Footer footerOf(ByteBuffer file, int number) {
+        try {
+            return Footer.decode(file)
+                    .filter(found -> found.number() == number)
+                    .orElseThrow(() -> new TreeDamageException(name(number) + " has an invalid footer"));
+        } catch (InternalError e) {
+            // An I/O error, which Java reports late: see NodeRecords.read.
+            throw new TreeDamageException(name(number) + " has an unreadable footer");
+        }
     }
 
     static String name(int number) {

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -85,7 +86,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private @Nullable HttpHead head;
     private boolean keepAlive;
     private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
-    /** The memory of the body, in the scope of the current request. */
+    /** The memory of the body and of a long request line, in the scope of the current request. */
     private Lease share;
 
     private @Nullable ScheduledFuture<?> deadline;
@@ -106,6 +107,21 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         this.service = service;
         this.slot = slot;
         this.draining = draining;
+    }
+
+    /** Precedes the decoder, which gathers a head unseen, and counts that memory while the head arrives. */
+    final class HeadMeter extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            if (state == State.IDLE && message instanceof ByteBuf part && !share.tryReserve(part.readableBytes())) {
+                part.release();
+                ChannelHandlerContext own = context.pipeline().context(HttpConnection.this);
+                refuse(own, busy());
+                close(own);
+            } else {
+                context.fireChannelRead(message);
+            }
+        }
     }
 
     @Override
@@ -141,8 +157,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void begin(ChannelHandlerContext context, HttpRequest request) {
         state = State.RECEIVING;
-        keepAlive = HttpUtil.isKeepAlive(request);
         String uri = request.uri();
+        boolean isLong = uri.length() > HttpService.LINE_BYTES;
+        // The decoder keeps a buffer as long as its longest line, until the connection is closed.
+        keepAlive = HttpUtil.isKeepAlive(request) && !isLong;
         int query = uri.indexOf('?');
         InetSocketAddress local = (InetSocketAddress) context.channel().localAddress();
         HttpHead requestHead = new HttpHead(
@@ -156,6 +174,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         setDeadline(context, extended(limits.requestTimeout(), requestHead));
         ResourceScope scope = service.scope(requestHead);
         slot.use(scope);
+        share.close();
         share = buffers.open(scope, FREE_BYTES);
         ReadThrottle.admit(context.channel(), () -> scope);
         Optional<HttpAnswer> refusal = service.refuse(requestHead);
@@ -163,6 +182,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             refuse(context, refusal.get());
         } else if (HttpUtil.getContentLength(request, 0L) > limits.bodyBytes()) {
             refuse(context, tooLong());
+        } else if (isLong && !share.tryReserve(uri.length())) {
+            refuse(context, busy());
         } else if (HttpUtil.is100ContinueExpected(request)) {
             var unused = context.writeAndFlush(
                     new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
@@ -172,6 +193,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private Duration extended(Duration limit, HttpHead requestHead) {
         Duration longer = service.extendedTimeout(requestHead);
         return longer.compareTo(limit) > 0 ? longer : limit;
+    }
+
+    private static HttpAnswer busy() {
+        return HttpAnswer.text(HttpResponseStatus.SERVICE_UNAVAILABLE, "too many concurrent requests: retry later");
     }
 
     private HttpAnswer tooLong() {
@@ -188,10 +213,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             return;
         }
         if (!share.tryReserve(length)) {
-            refuse(
-                    context,
-                    HttpAnswer.text(
-                            HttpResponseStatus.SERVICE_UNAVAILABLE, "too many concurrent requests: retry later"));
+            refuse(context, busy());
             return;
         }
         byte[] bytes = new byte[length];

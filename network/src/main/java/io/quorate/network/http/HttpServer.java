@@ -43,7 +43,6 @@ public final class HttpServer implements AutoCloseable {
     /** Not epoll: it closes the channel when a client half-closes after its request, before the response is sent. */
     private static final Transport TRANSPORT = Transport.NIO;
 
-    private static final int MAX_LINE_BYTES = 4_096;
     private static final int MAX_HEADER_BYTES = 16_384;
     private static final int CHUNK_BYTES = 16_384;
 
@@ -187,7 +186,7 @@ public final class HttpServer implements AutoCloseable {
                 }
                 connections.add(channel);
                 HttpDecoderConfig decoding = new HttpDecoderConfig()
-                        .setMaxInitialLineLength(MAX_LINE_BYTES)
+                        .setMaxInitialLineLength(service.lineBytes())
                         .setMaxHeaderSize(MAX_HEADER_BYTES)
                         .setHeadersFactory(new BoundedHeadersFactory())
                         .setTrailersFactory(new BoundedHeadersFactory())
@@ -200,12 +199,16 @@ public final class HttpServer implements AutoCloseable {
                 boolean loopback = from.equals(Origin.LOOPBACK);
                 service.tls()
                         .ifPresent(tls -> ShortReads.addTo(channel.pipeline().addLast(new TlsDetector(tls, loopback))));
+                HttpConnection connection =
+                        new HttpConnection(limits, buffers, sockets, service, from, slot.get(), () -> isDraining);
+                if (service.lineBytes() > HttpService.LINE_BYTES) {
+                    channel.pipeline().addLast(connection.new HeadMeter());
+                }
                 channel.pipeline()
                         .addLast(new DirectWrites())
                         .addLast(new HttpServerCodec(decoding))
                         .addLast(new FlowControlHandler())
-                        .addLast(new HttpConnection(
-                                limits, buffers, sockets, service, from, slot.get(), () -> isDraining));
+                        .addLast(connection);
             }
         };
     }

@@ -8,6 +8,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** Answers the requests of an {@link HttpServer}. All methods are called on I/O threads and must not block. */
 public interface HttpService {
+    /** The length of a request line that every server accepts. */
+    int LINE_BYTES = 4_096;
+
     /** The error response if the request is refused because of its head, before its body is read; else empty. */
     Optional<HttpAnswer> refuse(HttpHead head);
 
@@ -27,6 +30,11 @@ public interface HttpService {
     /** For how long the server may work on a request, if that is to be longer than its {@link HttpLimits} allow. */
     default Duration extendedTimeout(HttpHead head) {
         return Duration.ZERO;
+    }
+
+    /** The maximum length of a request line. What exceeds the default counts against the memory for bodies. */
+    default int lineBytes() {
+        return LINE_BYTES;
     }
 
     /** The scope that pays for a request. */

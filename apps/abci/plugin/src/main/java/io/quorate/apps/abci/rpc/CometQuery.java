@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param event the value of {@code tm.event}
  * @param hash the value of {@code tx.hash}
  * @param heights what the conditions on {@code tx.height} allow
- * @param terms the other conditions, which different events of one transaction or block may meet
+ * @param terms the other conditions, which different events may meet, except in a search of the index
  */
 record CometQuery(Optional<String> event, Optional<Hash> hash, Optional<Heights> heights, List<EventTerm> terms) {
     static final String TX = "Tx";

@@ -53,6 +53,12 @@ record CometRoutes(
         return Optional.empty();
     }
 
+    /** CometBFT's default for the head of a request. */
+    @Override
+    public int lineBytes() {
+        return 1 << 20;
+    }
+
     /** A GET can send a transaction, and that of an image or a link has no Origin header. */
     private static boolean isFromForeignPage(HttpHead head) {
         return head.isCrossOrigin()

@@ -141,12 +141,7 @@ public final class RocksAdapterStore implements AdapterStore, AutoCloseable {
     public Optional<ExecutedTx> tx(TxPosition position) {
         return database.use(rocks -> {
             byte[] stored = rocks.get(AdapterKeys.tx(position.height(), position.index()));
-            if (stored == null) {
-                return Optional.empty();
-            }
-            ByteBuffer value = ByteBuffer.wrap(stored);
-            ByteString tx = ByteString.copyFrom(value, value.getInt());
-            return Optional.of(new ExecutedTx(position, tx, TxResult.parseFrom(value)));
+            return stored == null ? Optional.empty() : Optional.of(ExecutedTx.decode(position, stored));
         });
     }
 
@@ -179,7 +174,7 @@ public final class RocksAdapterStore implements AdapterStore, AutoCloseable {
             for (int index = block.getTxsCount() - 1; index >= 0; index--) {
                 ExecutedTx executed = ExecutedTx.of(block, index);
                 byte[] key = AdapterKeys.tx(height, index);
-                batch.put(key, encode(executed));
+                batch.put(key, executed.encode());
                 byte[] first = firstKey(executed);
                 if (!rocks.keyExists(first)) {
                     batch.put(first, key);
@@ -189,13 +184,6 @@ public final class RocksAdapterStore implements AdapterStore, AutoCloseable {
                 batch.put(AdapterKeys.term(term.getKey(), height), TxSearch.encode(term.getValue()));
             }
         });
-    }
-
-    private static byte[] encode(ExecutedTx executed) {
-        byte[] result = executed.result().toByteArray();
-        ByteBuffer value = ByteBuffer.allocate(Integer.BYTES + executed.tx().size() + result.length);
-        executed.tx().copyTo(value.putInt(executed.tx().size()));
-        return value.put(result).array();
     }
 
     private static byte[] firstKey(ExecutedTx executed) {

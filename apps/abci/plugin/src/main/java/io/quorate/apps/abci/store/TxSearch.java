@@ -1,5 +1,6 @@
 package io.quorate.apps.abci.store;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.quorate.crypto.hash.Hash;
 import java.nio.ByteBuffer;
 import java.nio.IntBuffer;
@@ -11,12 +12,14 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * A search for the transactions that have all of some indexed attributes, between two heights inclusive.
+ * A search for the transactions that have all of some indexed attributes, between two heights inclusive. Attributes of
+ * one type of event must be in the same event.
  *
  * @param terms without any, every transaction matches
  * @param skip how many matches precede the page
  * @param limit the size of the page
- * @param maxReads how many index entries may be read. A term has one for each block in which it occurs
+ * @param maxReads how many index entries may be read. A term has one for each block in which it occurs. The index
+ *     does not tell events apart, so terms of one type also cost a read of each transaction that has all terms
  */
 public record TxSearch(
         List<EventTerm> terms, long minHeight, long maxHeight, boolean descending, long skip, int limit, int maxReads) {
@@ -26,11 +29,15 @@ public record TxSearch(
     /** A long entry counts as one more read for this many of its transactions. */
     private static final int TXS_PER_READ = 256;
 
+    /** A long transaction counts as one more read for this many bytes, with its result. */
+    private static final int BYTES_PER_READ = 4_096;
+
     /** One page, and the number of matches on all pages. */
     public record Matches(List<TxPosition> page, long total) {}
 
     /** Each term in turn skips to its next block, so the rarest one determines the work. */
-    Optional<Matches> run(RocksIterator iterator) throws RocksDBException {
+    Optional<Matches> run(RocksIterator iterator) throws RocksDBException, InvalidProtocolBufferException {
+        boolean readsEvents = EventTerm.mayShareType(terms);
         List<Hash> hashes = terms.isEmpty()
                 ? List.of(ANY)
                 : terms.stream().map(EventTerm::hash).toList();
@@ -54,6 +61,20 @@ public record TxSearch(
             common = indexes;
             height = found;
             if (agreeing == hashes.size()) {
+                for (int index : readsEvents ? common.stream().toArray() : new int[0]) {
+                    iterator.seek(AdapterKeys.tx(height, index));
+                    // A truncation deletes a block with its terms at once, so the iterator sees both or neither.
+                    iterator.status();
+                    byte[] stored = iterator.value();
+                    reads += 1 + stored.length / BYTES_PER_READ;
+                    if (reads >= maxReads) {
+                        return Optional.empty();
+                    }
+                    ExecutedTx tx = ExecutedTx.decode(new TxPosition(height, index), stored);
+                    common.set(
+                            index,
+                            EventTerm.meetInOneEventPerType(terms, tx.result().getEventsList()));
+                }
                 int[] matches = common.stream().toArray();
                 for (long i = Math.max(0, skip - total); i < matches.length && page.size() < limit; i++) {
                     page.add(new TxPosition(height, matches[(int) (descending ? matches.length - 1 - i : i)]));

@@ -12,6 +12,7 @@ import io.quorate.apps.abci.core.AdapterFinding;
 import io.quorate.apps.abci.core.AdapterFinding.Code;
 import io.quorate.apps.abci.core.BatchFormat;
 import io.quorate.apps.abci.core.TxAdmission;
+import io.quorate.apps.abci.proto.AbciProto.AbciEvent;
 import io.quorate.apps.abci.proto.AbciProto.AbciResponse;
 import io.quorate.apps.abci.proto.AbciProto.InfoResponse;
 import io.quorate.apps.abci.proto.AbciProto.QueryRequest;
@@ -33,6 +34,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -234,6 +236,32 @@ class CometRpcServerTest {
         assertThat(found("tm.event='Tx' AND tx.height=2", "")).isEqualTo("2: 2.0 2.1");
         assertThat(found("tx.height=2 AND tx.hash='" + HASH + "'", "")).isEqualTo("0:");
         assertThat(error(search("app.a=1", "&page=2"))).isEqualTo("page should be within [1, 1] range, given 2");
+    }
+
+    @Test
+    void conditionsOnOneTypeOfEventMustHoldInTheSameEvent() {
+        AbciBlock.Builder block = block(1, "from=ann,to=bob", "from=ann,to=eve").toBuilder();
+        AbciEvent second =
+                block(1, "from=tom,to=eve").getResults().getTxResults(0).getEvents(0);
+        block.getResultsBuilder()
+                .getTxResultsBuilder(0)
+                .addEvents(second)
+                .addEvents(second.toBuilder().setType(copyFromUtf8("app.fee")));
+        adapter.commit(block.build());
+
+        assertThat(found("app.from='ann' AND app.to='eve'", "")).isEqualTo("1: 1.1");
+        assertThat(found("app.from='tom' AND app.to='eve'", "")).isEqualTo("1: 1.0");
+        assertThat(found("app.from='ann' AND app.from='tom'", "")).isEqualTo("0:");
+        assertThat(found("app.from='ann' AND app.to='bob' AND app.fee.to='eve'", ""))
+                .isEqualTo("1: 1.0");
+    }
+
+    @Test
+    void aGetMayBeAsLongAsCometBftAllows() {
+        String tx = "a=" + "x".repeat(500_000);
+        String path = "check_tx?tx=0x" + HexFormat.of().formatHex(tx.getBytes(StandardCharsets.UTF_8));
+
+        assertThat(result(get(path))).isEqualTo(result(call("check_tx", tx(tx))));
     }
 
     @Test

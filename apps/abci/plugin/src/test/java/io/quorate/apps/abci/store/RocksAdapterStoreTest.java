@@ -210,6 +210,14 @@ class RocksAdapterStoreTest {
         assertThat(countInSixReads(EventTerm.of("app.b1", "0"))).contains(0L);
     }
 
+    @Test
+    void transactionsThatAreReadForTheirEventsCountAsWork() {
+        store.putBlock(block(1, Collections.nCopies(5, "a=1,b=2").toArray(String[]::new)));
+        assertThat(countInSixReads(EventTerm.of("app.a", "1"))).contains(5L);
+        assertThat(countInSixReads(EventTerm.of("app.a", "1"), EventTerm.of("app.b", "2")))
+                .isEmpty();
+    }
+
     private Optional<Long> countInSixReads(EventTerm... terms) {
         return store.search(new TxSearch(List.of(terms), 1, 20, false, 0, 1, 6)).map(TxSearch.Matches::total);
     }

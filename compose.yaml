@@ -23,7 +23,8 @@ x-validator: &validator
     QUORATE_PROMETHEUS_PORT: "9615"
     # Reading and the dashboard need no token.
     QUORATE_RPC_PUBLIC: "true"
-  restart: on-failure
+  # Docker starts no container with on-failure after a reboot.
+  restart: unless-stopped
   # A clean stop writes the recent state, which may take 25 s.
   stop_grace_period: 30s
 
@@ -52,6 +53,7 @@ services:
 
   prometheus:
     image: prom/prometheus:v3.16.0
+    restart: unless-stopped
     command: --config.file=/etc/prometheus/prometheus.yml --storage.tsdb.path=/prometheus
     ports: ["127.0.0.1:9090:9090"]
     volumes:
@@ -62,6 +64,7 @@ services:
 
   grafana:
     image: grafana/grafana:13.3.1
+    restart: unless-stopped
     environment:
       # Everybody may look, and nobody can log in with Grafana's default password.
       GF_AUTH_ANONYMOUS_ENABLED: "true"

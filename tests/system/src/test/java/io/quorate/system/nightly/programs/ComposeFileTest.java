@@ -7,6 +7,7 @@ import io.quorate.cli.CommandResult;
 import io.quorate.system.support.Programs;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,6 +54,20 @@ class ComposeFileTest {
                     .doesNotHaveDuplicates()
                     .allMatch(port -> port.startsWith("127.0.0.1:"));
         }
+    }
+
+    /** Docker starts only containers with unless-stopped or always when its daemon starts. */
+    @Test
+    void everyContainerReturnsAfterAReboot() throws IOException {
+        for (Path file : List.of(ComposeService.FILE, generated)) {
+            assertThat(ComposeService.allIn(file))
+                    .extracting(service -> service.definition().path("restart").asText())
+                    .containsOnly("unless-stopped");
+        }
+        assertThat(Files.readAllLines(Path.of("../../docs/operate/containers.md")))
+                .filteredOn(line -> line.startsWith("docker run -d"))
+                .isNotEmpty()
+                .allMatch(line -> line.contains("--restart unless-stopped"));
     }
 
     @Test

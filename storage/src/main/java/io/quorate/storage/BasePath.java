@@ -342,11 +342,15 @@ public final class BasePath implements AutoCloseable {
 
     /** The cause and the remedy of a file error, for the end of a message. */
     public static String advised(@Nullable String reason) {
-        boolean denied = String.valueOf(reason).toLowerCase(Locale.ROOT).contains("permission denied");
-        return " (" + reason + "): "
-                + (denied
-                        ? "give all files of the base path to the user who runs the node (chown -R)"
-                        : "check the disk and its free space");
+        String words = String.valueOf(reason).toLowerCase(Locale.ROOT);
+        String advice = "check the disk and its free space";
+        if (words.contains("permission denied")) {
+            advice = "give all files of the base path to the user who runs the node (chown -R)";
+        } else if (words.contains("read-only file system")) {
+            advice = "check the disk and how it is mounted; under systemd, add its mount point to ReadWritePaths= with"
+                    + " systemctl edit";
+        }
+        return " (" + reason + "): " + advice;
     }
 
     public static String advised(IOException e) {

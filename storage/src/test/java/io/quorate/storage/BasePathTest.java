@@ -36,6 +36,8 @@ class BasePathTest {
         assertThat(BasePath.advised("While opening db/CURRENT: Permission denied"))
                 .contains("chown")
                 .doesNotContain("disk");
+        assertThat(BasePath.advised("While open a file for appending: db/LOG: Read-only file system"))
+                .contains("ReadWritePaths=");
         assertThat(BasePath.advised("No space left on device")).contains("free space");
     }
 

@@ -123,6 +123,13 @@ class DebianPackageTest {
                 .noneMatch(line -> line.startsWith("StandardOutput") || line.startsWith("StandardError"));
     }
 
+    /** storage.md, Links and read-only access. ProtectSystem=strict leaves only the listed places writable. */
+    @Test
+    void theServiceCanWriteToASecondDisk() throws Exception {
+        assertThat(Files.readAllLines(root.resolve("lib/systemd/system/quorate.service")))
+                .contains("ReadWritePaths=-/mnt -/srv -/media");
+    }
+
     @Test
     void theSignerHasItsOwnUserAndIsNotRestartedAfterAWrongPin() throws Exception {
         assertThat(Files.readAllLines(root.resolve("lib/systemd/system/quorate-signer.service")))

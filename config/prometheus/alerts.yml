@@ -1,8 +1,9 @@
 groups:
   - name: quorate
     rules:
+      # Only the node knows the block interval, which may be longer than 30 s.
       - alert: NoFinality
-        expr: changes(finality_height[30s]) == 0 unless on (job, instance) max_over_time(health_findings{code="genesis"}[30s]) > 0
+        expr: changes(finality_height[30s]) == 0 unless on (job, instance) finality_overdue == 0 unless on (job, instance) max_over_time(health_findings{code="genesis"}[30s]) > 0
         for: 10s # a series with a single sample also has no changes
         labels:
           severity: critical

@@ -31,6 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Connects the node's parts to its metrics, by an observer and by wrappers that count and time. */
@@ -66,8 +67,8 @@ public final class Instrumentation implements AutoCloseable {
     }
 
     /** An observer that takes the time of each event from {@code nanos}. */
-    public Observer observer(LongSupplier nanos) {
-        return new MetricsObserver(metrics, nanos, names, name -> connected.contains(name));
+    public Observer observer(LongSupplier nanos, Supplier<Duration> blockInterval) {
+        return new MetricsObserver(metrics, nanos, blockInterval, names, name -> connected.contains(name));
     }
 
     /** Wraps the journal to time its syncs, and to show its writes in {@code pending}. */

@@ -3,6 +3,7 @@ package io.quorate.node.metrics;
 import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.memory.BoundedMap;
+import io.quorate.node.health.Progress;
 import io.quorate.node.health.ValidatorLabels;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Observer;
@@ -32,15 +33,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Updates {@link NodeMetrics} from the replica's events. Not thread-safe. Keeps a bounded number of rounds,
  * proposals and transactions.
  */
 public final class MetricsObserver implements Observer {
-    /** A time without finality counts as a standstill from this length on. */
-    private static final Duration STANDSTILL = Duration.ofSeconds(10);
-
     /** How many rounds late a vote may arrive before it counts as missing. */
     private static final int GRACE_ROUNDS = 8;
 
@@ -58,6 +57,7 @@ public final class MetricsObserver implements Observer {
 
     private final NodeMetrics metrics;
     private final LongSupplier nanos;
+    private final Supplier<Duration> blockInterval;
     private final ValidatorLabels names;
     private final Predicate<String> isConnected;
 
@@ -78,13 +78,19 @@ public final class MetricsObserver implements Observer {
      * Creates an observer that updates these metrics.
      *
      * @param nanos a monotonic clock, in nanoseconds
+     * @param blockInterval returns that of the current epoch
      * @param names labels of validators
      * @param isConnected whether the validator with a label is directly connected, so that all its votes should arrive
      */
     public MetricsObserver(
-            NodeMetrics metrics, LongSupplier nanos, ValidatorLabels names, Predicate<String> isConnected) {
+            NodeMetrics metrics,
+            LongSupplier nanos,
+            Supplier<Duration> blockInterval,
+            ValidatorLabels names,
+            Predicate<String> isConnected) {
         this.metrics = metrics;
         this.nanos = nanos;
+        this.blockInterval = blockInterval;
         this.names = names;
         this.isConnected = isConnected;
         this.lastFinality = nanos.getAsLong();
@@ -249,7 +255,7 @@ public final class MetricsObserver implements Observer {
         metrics.roundsCompleted.increment();
         metrics.transactionsFinalized.increment(block.transactions().size());
         Duration since = Duration.ofNanos(now - lastFinality);
-        if (since.compareTo(STANDSTILL) >= 0) {
+        if (since.compareTo(Progress.stallTimeout(blockInterval.get())) >= 0) {
             metrics.partitionRecovery.record(since);
         }
         lastFinality = now;

@@ -45,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -93,7 +94,8 @@ public final class NodeMetrics implements AutoCloseable {
     final Timer votePropagation =
             histogram("vote.propagation", "Time from first seeing a proposal to counting a notarize vote for it");
     final Timer partitionRecovery = histogram(
-            "partition.recovery.duration", "Duration of each finality stall of 10 s or more, recorded when it ends");
+            "partition.recovery.duration",
+            "Duration of each finality stall of at least 10 s and three block intervals, recorded when it ends");
     private final Timer storageSync = histogram("storage.sync", "Latency of fsync");
 
     final Counter roundsStarted = counter("consensus.rounds.started", "Rounds entered");
@@ -262,6 +264,14 @@ public final class NodeMetrics implements AutoCloseable {
                 levels.bulkBeforeVote());
         peers("inbound", levels.inboundPeers());
         peers("outbound", levels.outboundPeers());
+    }
+
+    /** Registers the gauge that says whether a later block should be final by now. Call once. */
+    public void showOverdue(BooleanSupplier overdue) {
+        gauge(
+                "finality.overdue",
+                "1 if the highest final block is older than both 10 s and three block intervals, else 0",
+                () -> overdue.getAsBoolean() ? 1 : 0);
     }
 
     /** Registers the gauges of the disk's health. Call once. */

@@ -20,6 +20,7 @@ import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.sync.ValidatorLag;
 import io.quorate.storage.blocks.RocksBlockStore;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,7 @@ final class MonitoringWiring {
     final Instrumentation instruments;
     final HealthMonitor health;
     final HeadroomSources headroom = new HeadroomSources();
+    private final Supplier<Duration> blockInterval;
 
     // The servers start after the node, and then set these.
     final List<Supplier<List<Finding>>> warningSources = new CopyOnWriteArrayList<>();
@@ -50,6 +52,7 @@ final class MonitoringWiring {
                 resources.add(TimerThread.named("reports")).delayed(ReportQueue.DELAY),
                 System::nanoTime,
                 InstantSource.system());
+        this.blockInterval = node::blockInterval;
         this.recent = new RecentObserver(reports::nanos, reports::instant);
         this.names = new ValidatorNames(
                 node.genesis,
@@ -87,7 +90,7 @@ final class MonitoringWiring {
     /** Creates the list of observers that only report, and so may get the replica's events late. */
     List<Observer> observers() {
         return List.of(
-                instruments.observer(reports::nanos),
+                instruments.observer(reports::nanos, blockInterval),
                 new ViewLog(names),
                 new LogObserver(names, System::nanoTime),
                 recent,

@@ -145,6 +145,11 @@ final class Wiring {
                 .instruments
                 .metrics()
                 .show(new NodeLevels(node.published, peers.network, storage.store, node.limits, node.inbox).levels());
+        monitoring
+                .instruments
+                .metrics()
+                .showOverdue(() ->
+                        monitoring.health.isOutdated(node.published.snapshot().head()));
         monitoring.instruments.metrics().showDisk(storage.diskMonitor::health);
         monitoring.instruments.metrics().showDatabase(storage.store::reads, storage.store::snapshots);
         monitoring

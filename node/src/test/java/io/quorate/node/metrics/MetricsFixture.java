@@ -45,6 +45,7 @@ public final class MetricsFixture {
                 () -> 1_000,
                 () -> 0,
                 () -> 0));
+        metrics.showOverdue(() -> false);
         metrics.showDisk(() -> DiskHealth.GOOD);
         metrics.showSnapshots(() -> 0, () -> 0, () -> 0);
         metrics.showDatabase(() -> 0, () -> 0);

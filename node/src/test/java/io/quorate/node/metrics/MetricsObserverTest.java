@@ -49,7 +49,9 @@ class MetricsObserverTest {
         }
     };
     private boolean connected = true;
-    private final MetricsObserver observer = new MetricsObserver(metrics, nanos::get, labels, name -> connected);
+    private Duration blockInterval = Duration.ofSeconds(1);
+    private final MetricsObserver observer =
+            new MetricsObserver(metrics, nanos::get, () -> blockInterval, labels, name -> connected);
 
     @AfterEach
     void close() {
@@ -200,6 +202,15 @@ class MetricsObserverTest {
         Signers signers = Signers.none(4).with(validator(0));
         observer.certified(new Certificate(VoteSubject.nullify(round), signers, List.of(SIGNATURE)));
         assertThat(metrics.scrape()).contains("consensus_skipped_views_total{leader=\"v2\"} 1.0\n");
+    }
+
+    @Test
+    void theWaitForALongBlockIntervalIsNoStandstill() {
+        blockInterval = Duration.ofMinutes(1);
+        view(1, 0, 1, 2);
+        pass(blockInterval);
+        view(2, 0, 1, 2);
+        assertThat(metrics.scrape()).contains("partition_recovery_duration_seconds_count 0\n");
     }
 
     @Test

@@ -300,6 +300,12 @@ class PrometheusTest {
                         values: '1+5x24'
                       - series: 'finality_height{instance="stuck"}'
                         values: '1+5x6 36x18'
+                      - series: 'finality_overdue{instance="stuck"}'
+                        values: '0x9 1x15'
+                      - series: 'finality_height{instance="long-interval"}'
+                        values: '1x24'
+                      - series: 'finality_overdue{instance="long-interval"}'
+                        values: '0x24'
                     alert_rule_test:
                       - {alertname: NoFinality, eval_time: 0s}
                       - {alertname: NoFinality, eval_time: 5s}

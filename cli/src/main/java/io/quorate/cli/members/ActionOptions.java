@@ -24,6 +24,7 @@ import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.cli.options.KeyProofFile;
 import io.quorate.cli.options.MemberFileOption;
 import io.quorate.cli.options.NewModuleOptions;
+import io.quorate.cli.rpc.QuorumOutlook;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.config.Chains;
@@ -93,7 +94,7 @@ final class ActionOptions {
             names = "--at",
             paramLabel = "TIME",
             description =
-                    "With --upgrade: its earliest time, such as 2027-03-01T09:00:00Z, or 48h from now. Default: now.")
+                    "With --upgrade: its earliest time, such as 2027-03-01T09:00:00Z, or 48h from now. Less than 24h after an approval needs --force. Default: 72h; with one validator, now.")
     private Optional<String> at = Optional.empty();
 
     @Option(
@@ -117,7 +118,7 @@ final class ActionOptions {
 
     /**
      * The actions, in the order of the options above. The node is asked only for the schemas and settings of modules, and
-     * for the protocol version in force.
+     * for the protocol version and the validators.
      */
     List<Action> actions(ProposalOptions proposal) throws InterruptedException {
         RpcClient client = proposal.client();
@@ -186,7 +187,7 @@ final class ActionOptions {
     }
 
     private Upgrade upgrade(String name, RpcClient client) throws InterruptedException {
-        long time = time().toEpochMilli();
+        long time = time(client).toEpochMilli();
         // This program may be newer than the nodes, so its own version is no safe default.
         int protocol = protocolVersion.isPresent()
                 ? protocolVersion.get()
@@ -210,8 +211,9 @@ final class ActionOptions {
         return plan.build();
     }
 
-    private Instant time() {
-        String text = at.orElse("0s");
+    private Instant time(RpcClient client) throws InterruptedException {
+        // Two days for the approvals, and the day that RequestHarms leaves the validators after them.
+        String text = at.isPresent() ? at.get() : QuorumOutlook.of(client).size() > 1 ? "72h" : "0s";
         try {
             return text.contains("T") ? Instant.parse(text) : Instant.now().plus(Durations.parse(text));
         } catch (DateTimeParseException | IllegalArgumentException e) {

@@ -67,7 +67,7 @@ public final class ProposalCommand {
                 "  quorate proposal new --admit org-e.json --stake 100 --owner-key owner.json",
                 "  quorate proposal new --admit dave.json --stake 100 --alice --bob --charlie",
                 "  quorate proposal new --set block-interval=500ms --member acme --out request.json",
-                "  quorate proposal new --upgrade escrow-2 --at 48h --module escrow-2.jar --owner-key owner.json"
+                "  quorate proposal new --upgrade escrow-2 --module escrow-2.jar --owner-key owner.json"
             })
     int create(@Mixin ActionOptions actions, @Mixin ProposalOptions proposal) throws InterruptedException {
         return proposal.propose(actions.actions(proposal), terminal);

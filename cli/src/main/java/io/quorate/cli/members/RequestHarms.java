@@ -1,5 +1,6 @@
 package io.quorate.cli.members;
 
+import io.quorate.api.governance.ProposalText;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.NodeAnswers.Peer;
 import io.quorate.api.rpc.NodeAnswers.Peers;
@@ -8,6 +9,7 @@ import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
 import io.quorate.chain.proto.GovernanceProto.Parameters;
+import io.quorate.chain.proto.GovernanceProto.Upgrade;
 import io.quorate.cli.genesis.ShortEpochs.Figures;
 import io.quorate.cli.options.Force;
 import io.quorate.cli.rpc.QuorumOutlook;
@@ -22,10 +24,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Finds out whether an owner request could halt the chain, cut a validator off, or make the epochs too short, as one
+ * Finds out whether an owner request could halt the chain, cut a validator off or stop it, or make the epochs too short, as one
  * node sees the network now. The switches have no default, so that a new kind of action cannot be forgotten.
  */
 final class RequestHarms {
+    private static final Duration UPGRADE_NOTICE = Duration.ofHours(24);
+
     private final RpcClient node;
     private final QuorumOutlook before;
     private QuorumOutlook after;
@@ -57,7 +61,7 @@ final class RequestHarms {
         return switch (action.getKindCase()) {
             case LEAVE -> after.without(member);
             // Nothing shows whether its node has the new key.
-            case REPLACE_CONSENSUS_KEY -> after.silencing(member);
+            case REPLACE_CONSENSUS_KEY -> after.silencingLater(member);
             case REVOKE_KEY ->
                 revoke(
                         member,
@@ -92,9 +96,21 @@ final class RequestHarms {
                 admittedWithStake += action.getAdmit().getStake() == 0 ? 0 : 1;
                 yield after;
             }
-            // An upgrade waits until a quorum is ready for it.
-            case SCHEDULE_UPGRADE, CANCEL_UPGRADE, KIND_NOT_SET -> after;
+            case SCHEDULE_UPGRADE -> {
+                checkNotice(action.getScheduleUpgrade());
+                yield after;
+            }
+            case CANCEL_UPGRADE, KIND_NOT_SET -> after;
         };
+    }
+
+    /** An upgrade waits only until a quorum is ready for it. Any approval may be the one that schedules it. */
+    private void checkNotice(Upgrade upgrade) {
+        if (after.size() > 1 && upgrade.getTime() < System.currentTimeMillis() + UPGRADE_NOTICE.toMillis()) {
+            harms.add("upgrade " + upgrade.getName() + " may begin after " + ProposalText.time(upgrade.getTime())
+                    + ", and then stops each validator that is not ready: propose it with an --at that leaves them "
+                    + UPGRADE_NOTICE.toHours() + "h after the last approval");
+        }
     }
 
     private boolean changesTiming() {

@@ -17,18 +17,35 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Who will be a validator once all pending changes have taken effect, and who of them votes, as one node sees it now.
- * Commands use it to find out whether a change would halt the chain. Immutable.
+ * Who is a validator now and after each pending change, and who of them votes, as one node sees it. Commands use it to
+ * find out whether a change would halt the chain. Epochs count from the current one, which is 0. Immutable.
  *
  * @param accounts by the name of the member
  */
 public record QuorumOutlook(SortedMap<String, Account> accounts) {
+    private static final long NEXT = 1;
+    private static final long LAST = Long.MAX_VALUE - 1;
+    static final long NEVER = Long.MAX_VALUE;
+
     /**
      * A member with stake.
      *
-     * @param votes whether its votes arrive; false if it is not in the set yet, because nothing shows that they will
+     * @param power its power in the current set
+     * @param changesIn the epoch from which {@code stake} and {@code isInSet} apply
+     * @param silentFrom the first epoch without its votes; 0 if it is not in the set yet, because nothing shows that
+     *     they will come
      */
-    public record Account(long stake, boolean isInSet, boolean votes) {}
+    public record Account(long power, long changesIn, long stake, boolean isInSet, long silentFrom) {
+        /** A stake that the chain would refuse must not overflow a sum. */
+        long powerIn(long epoch) {
+            long later = isInSet ? Math.max(0, Math.min(stake, Integer.MAX_VALUE * 1_024L)) : 0;
+            return epoch < changesIn ? power : later;
+        }
+
+        boolean votesIn(long epoch) {
+            return epoch < silentFrom;
+        }
+    }
 
     public QuorumOutlook {
         accounts = new TreeMap<>(accounts);
@@ -48,47 +65,74 @@ public record QuorumOutlook(SortedMap<String, Account> accounts) {
                             health.banned().stream().map(BannedValidator::member))
                     .flatMap(validators -> validators)
                     .noneMatch(line.member()::equals);
-            accounts.put(line.stake().name().orElse(line.member().label()), account(line.stake(), votes));
+            accounts.put(
+                    line.stake().name().orElse(line.member().label()),
+                    account(set, line.stake(), line.power().units(), votes));
         }
         set.others()
-                .forEach(other ->
-                        other.stake().name().ifPresent(name -> accounts.put(name, account(other.stake(), false))));
+                .forEach(other -> other.stake()
+                        .name()
+                        .ifPresent(name -> accounts.put(name, account(set, other.stake(), 0, false))));
         return new QuorumOutlook(accounts);
     }
 
-    private static Account account(Stake stake, boolean votes) {
+    private static Account account(Validators set, Stake stake, long power, boolean votes) {
         boolean isInSet = Stream.of(ValidatorStatus.ACTIVE, ValidatorStatus.JOINING, ValidatorStatus.UNJAILING)
                 .anyMatch(status -> status.label().equals(stake.status().orElse("")));
-        return new Account(stake.stake().map(VotingPower::units).orElse(0L), isInSet, votes);
+        return new Account(
+                power,
+                stake.changesIn()
+                        .map(epoch -> epoch.number() - set.epoch().number())
+                        .orElse(NEXT),
+                stake.stake().map(VotingPower::units).orElse(0L),
+                isInSet,
+                votes ? NEVER : 0);
     }
 
     public QuorumOutlook without(String member) {
-        return changed(member, account -> new Account(account.stake(), false, account.votes()));
+        return changed(member, old -> new Account(old.power(), NEXT, old.stake(), false, old.silentFrom()));
     }
 
     public QuorumOutlook withStake(String member, long stake) {
-        return changed(member, account -> new Account(stake, account.isInSet(), account.votes()));
+        return changed(
+                member, old -> new Account(old.power(), old.changesIn(), stake, old.isInSet(), old.silentFrom()));
     }
 
     /** With the member in the set. The flag says whether its node is known to be ready. */
     public QuorumOutlook joinedBy(String member, boolean votes) {
-        return changed(member, account -> new Account(account.stake(), true, votes));
+        return changed(
+                member,
+                old -> new Account(
+                        old.power(), NEXT, old.stake(), true, votes ? NEVER : Math.min(NEXT, old.silentFrom())));
     }
 
-    /** Without the votes of the member, whose power still counts. */
+    /** Without the votes of the member from now on. Its power still counts. */
     public QuorumOutlook silencing(String member) {
-        return changed(member, account -> new Account(account.stake(), account.isInSet(), false));
+        return silencing(member, 0);
     }
 
-    /** Returns the number of validators in the set. */
+    /** The same from the next epoch on. */
+    public QuorumOutlook silencingLater(String member) {
+        return silencing(member, NEXT);
+    }
+
+    private QuorumOutlook silencing(String member, long from) {
+        return changed(
+                member,
+                old -> new Account(
+                        old.power(), old.changesIn(), old.stake(), old.isInSet(), Math.min(from, old.silentFrom())));
+    }
+
+    /** Returns the number of validators after all changes. */
     public int size() {
         return (int) accounts.values().stream().filter(Account::isInSet).count();
     }
 
+    /** Whether the member votes in the current set, even if it is about to leave. */
     public boolean hasVoter(String member) {
         return accounts.containsKey(member)
-                && accounts.get(member).isInSet()
-                && accounts.get(member).votes();
+                && accounts.get(member).power() > 0
+                && accounts.get(member).votesIn(0);
     }
 
     private QuorumOutlook changed(String member, UnaryOperator<Account> change) {
@@ -98,51 +142,62 @@ public record QuorumOutlook(SortedMap<String, Account> accounts) {
     }
 
     /**
-     * Says why the chain would halt if this became {@code after}. Empty if it would not, or if the change takes no power
-     * from the votes that are there, so that a repair needs no {@code --force}.
+     * Says why the chain would halt if this became {@code after}, now or with any later set. Empty if it would not, or if
+     * the change takes no power from the votes that are there, so that a repair needs no {@code --force}.
      */
     public List<String> harmOf(QuorumOutlook after) {
-        if (after.missingPower() <= Math.max(0, missingPower())) {
-            return List.of();
-        }
-        List<String> absent = after.accounts.entrySet().stream()
-                .filter(entry -> entry.getValue().isInSet() && !entry.getValue().votes())
+        return Stream.concat(
+                        Stream.of(0L, NEXT),
+                        Stream.concat(accounts.values().stream(), after.accounts.values().stream())
+                                .map(Account::changesIn))
+                .distinct()
+                .sorted()
+                .filter(epoch -> after.missingPower(epoch) > Math.max(0, missingPower(epoch)))
+                .limit(1)
+                .map(after::describeHalt)
+                .toList();
+    }
+
+    private String describeHalt(long epoch) {
+        List<String> absent = accounts.entrySet().stream()
+                .filter(entry ->
+                        entry.getValue().powerIn(epoch) > 0 && !entry.getValue().votesIn(epoch))
                 .map(Map.Entry::getKey)
                 .toList();
-        return List.of("this could halt the chain: a quorum would need a voting power of " + after.quorum()
-                + ", but the validators that are known to vote would have " + after.power(Account::votes)
-                + ", without " + String.join(", ", absent));
+        return "this could halt the chain: a quorum would need a voting power of " + quorum(epoch)
+                + ", but the validators that are known to vote would have "
+                + power(epoch, account -> account.votesIn(epoch))
+                + ", without " + String.join(", ", absent);
     }
 
     /** Says so if the chain would go on after this became {@code after}, but would newly depend on one validator. */
     public List<String> riskOf(QuorumOutlook after) {
         List<String> needed = after.indispensable();
-        return after.missingPower() > 0 || indispensable().containsAll(needed)
+        return after.missingPower(LAST) > 0 || indispensable().containsAll(needed)
                 ? List.of()
                 : List.of("after this, the chain halts as soon as " + String.join(" or ", needed) + " fails");
     }
 
     private List<String> indispensable() {
         return accounts.keySet().stream()
-                .filter(name -> hasVoter(name) && silencing(name).missingPower() > 0)
+                .filter(name -> silencing(name).missingPower(LAST) > Math.max(0, missingPower(LAST)))
                 .toList();
     }
 
-    private long missingPower() {
-        return quorum() - power(Account::votes);
+    private long missingPower(long epoch) {
+        return quorum(epoch) - power(epoch, account -> account.votesIn(epoch));
     }
 
     /** The chain itself never lets its last validator go. */
-    private long quorum() {
-        long total = power(account -> true);
+    private long quorum(long epoch) {
+        long total = power(epoch, account -> true);
         return total == 0 ? 0 : new VotingPower(total).leastQuorum().units();
     }
 
-    private long power(Predicate<Account> counts) {
-        // A stake that the chain would refuse must not overflow the sum.
+    private long power(long epoch, Predicate<Account> counts) {
         return accounts.values().stream()
-                .filter(account -> account.isInSet() && counts.test(account))
-                .mapToLong(account -> Math.max(0, Math.min(account.stake(), Integer.MAX_VALUE * 1_024L)))
+                .filter(counts)
+                .mapToLong(account -> account.powerIn(epoch))
                 .sum();
     }
 }

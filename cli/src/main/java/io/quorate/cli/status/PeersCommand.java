@@ -1,7 +1,6 @@
 package io.quorate.cli.status;
 
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.NodeAnswers.Added;
 import io.quorate.api.rpc.NodeAnswers.Ban;
 import io.quorate.api.rpc.NodeAnswers.Banned;
@@ -11,6 +10,7 @@ import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.api.rpc.NodeAnswers.Unbanned;
 import io.quorate.api.rpc.NodeAnswers.Uplink;
 import io.quorate.api.text.Durations;
+import io.quorate.cli.members.GovernanceClient;
 import io.quorate.cli.options.Force;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.ClientOptions;
@@ -19,9 +19,12 @@ import io.quorate.cli.rpc.QuorumOutlook;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.node.errors.OperatorException;
+import io.quorate.protocol.types.PeerId;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -180,20 +183,25 @@ public final class PeersCommand extends ClientCommand<Peers> {
         return result.ban().isPresent() ? 0 : 1;
     }
 
-    /** Other nodes may relay the votes of a banned validator, but none has to. */
+    /** Other nodes may relay the votes of a banned validator, but none has to. Any node may be a validator's sentry. */
     private static List<String> harmOfBanning(RpcClient node, String target) throws InterruptedException {
-        String member = node.call("net.peers", Peers.class).peers().stream()
-                .filter(peer -> peer.id().text().equals(target))
-                .flatMap(peer -> peer.validator().stream())
-                .findFirst()
-                .orElse(target);
-        // The chain needs no full node, and a validator keeps its own votes.
-        boolean matters = node.call("consensus.state", ConsensusReport.class)
-                .self()
-                .filter(self -> !self.label().equals(member))
-                .isPresent();
         QuorumOutlook now = QuorumOutlook.of(node);
-        return matters ? now.harmOf(now.silencing(member)) : List.of();
+        return now.harmOf(now.silencing(memberOf(node, target).orElse(target)));
+    }
+
+    /** The member that a peer id stands for: by the key with which the peer votes, or by its node key. */
+    private static Optional<String> memberOf(RpcClient node, String target) throws InterruptedException {
+        PeerId id;
+        try {
+            id = PeerIds.parse(target);
+        } catch (IllegalArgumentException aName) {
+            return Optional.empty();
+        }
+        Optional<String> voter = node.call("net.peers", Peers.class).peers().stream()
+                .filter(peer -> peer.id().equals(id))
+                .flatMap(peer -> peer.validator().stream())
+                .findFirst();
+        return voter.isPresent() ? voter : new GovernanceClient(node).knownMember(PeerIds.publicKey(id));
     }
 
     private void showBan(Banned result, String time) {

@@ -16,7 +16,7 @@ import picocli.CommandLine;
 
 class ActionOptionsTest {
     @ParameterizedTest
-    @CsvSource({"--upgrade next,7", "--upgrade next --protocol-version 8,8"})
+    @CsvSource({"--upgrade next --at 48h,7", "--upgrade next --at 48h --protocol-version 8,8"})
     void anUpgradeKeepsTheChainsProtocolVersionUnlessAnotherIsGiven(String line, int version) throws Exception {
         HttpServer node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         node.createContext("/", exchange -> {

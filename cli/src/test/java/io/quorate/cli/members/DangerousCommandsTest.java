@@ -10,6 +10,8 @@ import io.quorate.node.cluster.TestMember;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,6 +58,43 @@ class DangerousCommandsTest {
             assertThat(net.error("proposal approve " + id + " +b @a")).contains("this could halt the chain");
             net.output("proposal new --expel c +a @a");
             assertThat(net.output("peers bans @a")).contains("no bans");
+        }
+    }
+
+    /** Of four validators one is down, and another is leaving when the epoch ends. */
+    @Test
+    void theLastToleratedFaultIsNotTakenAwayUnasked(@TempDir Path directory) throws Exception {
+        try (InProcessCluster cluster = InProcessCluster.in(directory)
+                .validators("a", "b", "c", "d")
+                .absent("d")
+                .genesis(json -> json.put("epochDuration", "24h"))
+                .start()) {
+            MemberCommandLines net = new MemberCommandLines(cluster, directory);
+            net.output("validator leave +c @a");
+            assertThat(net.error("peers ban c @a")).contains("nothing was changed", "without c, d", "add --force");
+
+            // The id of any node of a member bans the member, even if that node is not connected.
+            for (String purpose : List.of("node", "operator", "consensus")) {
+                net.output("key generate --no-passphrase --base-path DIR/spare --purpose " + purpose);
+            }
+            Path key = directory.resolve("spare/keystore/node.json");
+            net.output("member prove-key --key-file " + key + " --role node --member b --out DIR/proof.json --owner "
+                    + cluster.keys("b").owner().publicKey().address().toHex());
+            net.output("member add-key DIR/proof.json +b @a");
+            String spare = net.output("key inspect --base-path DIR/spare").replaceAll("(?s).*(12D3\\w+).*", "$1");
+            assertThat(net.error("peers ban " + spare + " @a")).contains("nothing was changed", "without b, d");
+            assertThat(net.output("peers bans @a")).contains("no bans");
+
+            Instant earliest = Instant.now().plus(Duration.ofHours(71));
+            String proposed = net.output("proposal new --upgrade usual --protocol-version 2 +a @a");
+            assertThat(Instant.parse(proposed.replaceAll("(?s).*first epoch after (\\S+Z).*", "$1")))
+                    .isAfter(earliest);
+            String hurried = "proposal new --upgrade hurried --at 23h --protocol-version 2 +a @a";
+            assertThat(net.error(hurried)).contains("stops each validator that is not ready", "add --force");
+            String id = Json.read(net.output(hurried + " --force --json").getBytes(StandardCharsets.UTF_8))
+                    .path("id")
+                    .asText();
+            assertThat(net.error("proposal approve " + id + " +b @a")).contains("24h after the last approval");
         }
     }
 

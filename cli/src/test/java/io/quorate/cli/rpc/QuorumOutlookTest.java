@@ -7,10 +7,20 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class QuorumOutlookTest {
-    private static final QuorumOutlook.Account VOTING = new QuorumOutlook.Account(100, true, true);
+    private static final QuorumOutlook.Account VOTING =
+            new QuorumOutlook.Account(100, 1, 100, true, QuorumOutlook.NEVER);
 
     private static final QuorumOutlook FOUR = new QuorumOutlook(new TreeMap<>(Map.of(
-            "a", VOTING, "b", VOTING, "c", VOTING, "d", VOTING, "new", new QuorumOutlook.Account(300, false, false))));
+            "a",
+            VOTING,
+            "b",
+            VOTING,
+            "c",
+            VOTING,
+            "d",
+            VOTING,
+            "new",
+            new QuorumOutlook.Account(0, 1, 300, false, 0))));
 
     @Test
     void aChangeThatLeavesAVotingQuorumDoesNoHarm() {
@@ -38,6 +48,27 @@ class QuorumOutlookTest {
         assertThat(FOUR.riskOf(FOUR.without("a"))).isEmpty();
         assertThat(FOUR.riskOf(FOUR.withStake("b", 1_000)))
                 .containsExactly("after this, the chain halts as soon as b fails");
+    }
+
+    @Test
+    void aValidatorThatIsLeavingIsNeededUntilItHasLeft() {
+        QuorumOutlook now = FOUR.silencing("d").without("c");
+
+        assertThat(now.hasVoter("c")).isTrue();
+        assertThat(now.harmOf(now.silencing("c"))).singleElement().asString().contains("have 200, without c, d");
+        assertThat(now.harmOf(now.silencingLater("c"))).isEmpty();
+    }
+
+    @Test
+    void anAbsentValidatorThatIsLeavingCountsUntilItsTurnInTheQueue() {
+        QuorumOutlook soon = FOUR.silencing("d").without("d");
+        assertThat(soon.harmOf(soon.silencing("a"))).hasSize(1);
+        assertThat(soon.harmOf(soon.silencingLater("a"))).isEmpty();
+
+        TreeMap<String, QuorumOutlook.Account> accounts = new TreeMap<>(FOUR.accounts());
+        accounts.put("d", new QuorumOutlook.Account(100, 2, 100, false, 0));
+        QuorumOutlook queued = new QuorumOutlook(accounts);
+        assertThat(queued.harmOf(queued.silencingLater("a"))).hasSize(1);
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.quorate.chain.members.Payer;
 import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.types.BlockTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,8 @@ public final class ChainHeadroom {
     /** More bytes would leave the balances as they are, so that all members would have only a small part of theirs. */
     private static final String RAISE_BUDGET =
             "make budgets refill faster with quorate proposal new --set storage-budget-period=DURATION";
+
+    private static final Duration LAST_CALL = Duration.ofHours(12);
 
     private ChainHeadroom() {}
 
@@ -61,7 +64,7 @@ public final class ChainHeadroom {
 
     /**
      * The time to get ready for the scheduled upgrade. It is low while this node lacks something for it, and exhausted
-     * once the upgrade may begin nevertheless.
+     * from some hours before the upgrade may begin, so that the critical alert comes in time.
      */
     public static Headroom ofUpgrade(Optional<Upgrade> scheduled, BlockTime now) {
         String resource = "upgrade_time";
@@ -73,9 +76,9 @@ public final class ChainHeadroom {
         return new Headroom(
                 resource,
                 0,
-                now.millis() < upgrade.timeMillis() ? Headroom.Level.LOW : Headroom.Level.EXHAUSTED,
+                now.plus(LAST_CALL).millis() < upgrade.timeMillis() ? Headroom.Level.LOW : Headroom.Level.EXHAUSTED,
                 "this node is not ready for upgrade " + upgrade.name() + ", which may begin after "
-                        + Instant.ofEpochMilli(upgrade.timeMillis()),
+                        + Instant.ofEpochMilli(upgrade.timeMillis()) + " and then stops this node",
                 remedy);
     }
 

@@ -22,6 +22,8 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.Chains;
+import io.quorate.node.health.ChainHeadroom;
+import io.quorate.node.health.Headroom;
 import io.quorate.node.health.UpgradeStatus;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
@@ -96,6 +98,10 @@ class UpgradeReadinessTest {
     }
 
     private void schedule(int protocolVersion) {
+        schedule(protocolVersion, BlockTime.EPOCH);
+    }
+
+    private void schedule(int protocolVersion, BlockTime time) {
         BlockTime expiry = now.plus(Duration.ofMinutes(1));
         GovernanceProto.OwnerAction.Builder approve = GovernanceProto.OwnerAction.newBuilder();
         approve.getApproveBuilder()
@@ -104,6 +110,7 @@ class UpgradeReadinessTest {
                 .addActionsBuilder()
                 .getScheduleUpgradeBuilder()
                 .setName("next")
+                .setTime(time.millis())
                 .setProtocolVersion(protocolVersion)
                 .addModulesBuilder()
                 .setName("added")
@@ -159,6 +166,17 @@ class UpgradeReadinessTest {
         readiness.check(state, now.plus(UpgradeReadiness.RETRY_INTERVAL.plusMillis(1)), true);
 
         assertThat(sent).hasSize(1);
+    }
+
+    @Test
+    void aNodeThatIsNotReadyWarnsAtOnceAndUrgentlyBeforeTheUpgradeMayBegin() {
+        schedule(2, now.plus(Duration.ofHours(72)));
+        var scheduled = UpgradeStatus.of(chain, state, genesis.validators());
+
+        assertThat(ChainHeadroom.ofUpgrade(scheduled, now).level()).isEqualTo(Headroom.Level.LOW);
+        assertThat(ChainHeadroom.ofUpgrade(scheduled, now.plus(Duration.ofHours(60)))
+                        .level())
+                .isEqualTo(Headroom.Level.EXHAUSTED);
     }
 
     @Test

@@ -179,7 +179,13 @@ class ConsortiumTest {
     private void upgradeWithOneNodeLate(Path jar) throws Exception {
         Machine first = at("org-a");
         Machine late = at("org-c");
-        approve(first.succeed("proposal new --upgrade escrow-2 --module " + jar + AS_OWNER), "org-b", "org-d", "org-e");
+        String proposed = first.succeed("proposal new --upgrade escrow-2 --at 0s --force --module " + jar + AS_OWNER);
+        approveBy(
+                block("proposal show").replace("proposal approve", "proposal approve --force"),
+                proposed,
+                "org-b",
+                "org-d",
+                "org-e");
         await(
                 "the warning of a node without the jar",
                 () -> logged("upgrade escrow-2 needs version 2 of module escrow") > 0);
@@ -321,10 +327,15 @@ class ConsortiumTest {
 
     /** These members approve a proposal, and only the last approval executes it. The node of org-a carries them. */
     private void approve(String proposed, String... members) throws IOException, InterruptedException {
+        approveBy(block("proposal show"), proposed, members);
+    }
+
+    private void approveBy(String commands, String proposed, String... members)
+            throws IOException, InterruptedException {
         String said = "";
         for (String member : members) {
             assertThat(said).doesNotContain("executed");
-            said = at(member).follow(block("proposal show").replace("ID", id(proposed)), at("org-a"));
+            said = at(member).follow(commands.replace("ID", id(proposed)), at("org-a"));
         }
         assertThat(said).contains("status:   executed");
     }

@@ -310,7 +310,7 @@ class StateRecoveryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"block", "client", "checkpoint"})
+    @ValueSource(strings = {"block", "client", "checkpoint", "unreadable"})
     void aRunningStoreRebuildsItsTreeWhoeverFindsTheDamage(String finder) throws IOException {
         List<String> rebuilds = new CopyOnWriteArrayList<>();
         try (BasePath base = BasePath.open(directory);
@@ -321,6 +321,10 @@ class StateRecoveryTest {
             grow(store, 1);
             try (FileChannel tree = FileChannel.open(directory.resolve(FIRST_TREE), StandardOpenOption.WRITE)) {
                 tree.write(ByteBuffer.allocate(20 * SECTOR), SECTOR);
+                if (finder.equals("unreadable")) {
+                    // A block then reads beyond the end of the mapped file, which fails as a bad sector does.
+                    tree.truncate(0);
+                }
             }
 
             if (finder.equals("client")) {
@@ -334,26 +338,8 @@ class StateRecoveryTest {
             }
             grow(store, 5);
 
-            assertThat(rebuilds).singleElement().asString().contains("checksum mismatch in tree-000000001");
-            assertThat(differences(store)).isEmpty();
-        }
-    }
-
-    /** A read beyond the end of a mapped file fails as that of a bad sector does. */
-    @Test
-    void blocksAreExecutedAsUsualIfTheTreeBecomesUnreadable() throws IOException {
-        List<String> rebuilds = new CopyOnWriteArrayList<>();
-        try (BasePath base = BasePath.open(directory);
-                RocksBlockStore store = open(base)) {
-            store.onTreeRebuild(damage -> rebuilds.add(damage.getMessage()));
-            grow(store, 20);
-            checkpoint(store);
-            grow(store, 1);
-            Files.write(directory.resolve(FIRST_TREE), new byte[0]);
-
-            grow(store, 5);
-
-            assertThat(rebuilds).singleElement().asString().contains("cannot read tree-000000001");
+            String damage = finder.equals("unreadable") ? "cannot read" : "checksum mismatch in";
+            assertThat(rebuilds).singleElement().asString().contains(damage + " tree-000000001");
             assertThat(differences(store)).isEmpty();
         }
     }

@@ -200,6 +200,7 @@ func TestNetworkAppendsManyEntriesInOrderAndFindsOneByItsID(t *testing.T) {
 	err := errorOf(client.AppendAll(ctx, log, numbered(600), &AppendOptions{IfExists: true}))
 	equal(t, as[*RPCError](t, err).Data.Code, "NO_SUCH_LOG")
 	equal(t, must(client.AppendAll(ctx, log, numbered(600), nil))[599], Outcome{"id-599", StatusAppended, 600, "alice"})
+	equal(t, must(client.AppendAll(ctx, log, numbered(600), nil))[599], Outcome{"id-599", StatusRepeated, 600, "alice"})
 	outcomes, _ := client.AppendAll(ctx, log, []NewEntry{{ID: "a"}, {ID: "id-7"}, {ID: "b"}}, nil)
 	equal(t, statuses(outcomes), "acn")
 	equal(t, texts(must(client.Find(ctx, log, "alice", "id-7")).Entries), "7")

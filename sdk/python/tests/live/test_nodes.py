@@ -110,6 +110,7 @@ def test_proofs_begin_at_a_trusted_block(abc: quorate.Log) -> None:
     block = abc.read().block
     with quorate.Client(GENESIS, URLS[0], trusted_block=str(block)) as client:
         assert client.log(abc.name).append("c", id="c").index == 3
+        client.log(fresh_name()).append("a block after the trusted one")
     with (
         quorate.Client(GENESIS, URLS[0], trusted_block=f"{block.height}:{'0' * 64}") as client,
         pytest.raises(quorate.VerificationError, match='"start"'),

@@ -9,7 +9,7 @@ import { RpcError, TransportError } from "./errors.js";
 /**
  * What a node says of an append, which the block `height` executed. The data is in the log exactly if there is an `index`.
  *
- * - `repeated`: an earlier call appended this id and data.
+ * - `repeated`: an earlier call appended this id and data. If the node has needed no transaction, `txId` is all zeros.
  * - `conflict`: the entry `conflictIndex` has this id and other data.
  * - `unmet`: the entry would have had the index `nextIndex`, and not `ifIndex`.
  *

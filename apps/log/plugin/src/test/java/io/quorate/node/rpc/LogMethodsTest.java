@@ -10,6 +10,7 @@ import io.quorate.modules.log.LogCalls;
 import io.quorate.modules.log.LogModuleV2;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ModuleSpec;
+import io.quorate.protocol.types.StorageBudget;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -236,11 +237,49 @@ class LogMethodsTest extends HistoryFixture {
 
     @Test
     void aBatchEndsAtAConflictSoThatItLeavesNoGap() {
-        rpc.result("log.append", "['a','x','0']");
         rpc.result("log.append", "['a','other','2']");
 
-        assertThat(batch("a", 5, at -> "x")).containsExactly("repeated", "appended", "conflict");
+        assertThat(batch("a", 5, at -> "x")).containsExactly("appended", "appended", "conflict");
         assertThat(rpc.result("log.get", "['a']").at("/log/newest").asInt()).isEqualTo(3);
+    }
+
+    @Test
+    void noTransactionHasAnEntryThatIsInTheLog() {
+        rpc.result("log.append", "['a','x','2']");
+
+        assertThat(batch("a", 5, at -> "x")).containsExactly("appended", "appended");
+        assertThat(batch("a", 5, at -> "x")).containsExactly("repeated", "repeated", "repeated");
+        JsonNode repeated = rpc.result("log.append", "['a','x','2',1]");
+
+        assertThat(rpc.node.submitted()).hasSize(2);
+        assertThat(repeated.get("index").asInt()).isOne();
+        assertThat(repeated.get("txId").asText()).matches("0{64}");
+        assertThat(repeated.get("height"))
+                .isEqualTo(rpc.result("log.get", "['a']").at("/asOf/height"));
+    }
+
+    @Test
+    void aRepetitionThatNoEntryProvesGetsATransaction() {
+        batch("a", 3, at -> "x");
+        rpc.result("log.trim", "['a',3]");
+
+        assertThat(batch("a", 3, at -> "x")).containsExactly("repeated", "repeated");
+        assertThat(outcome("['a','x','2',7]")).isEqualTo("{outcome:repeated,index:3}");
+        assertThat(rpc.node.submitted()).hasSize(4);
+    }
+
+    @Test
+    void whatIsInTheLogCanBeRepeatedAtTheEndOfTheBudget(@TempDir Path directory) {
+        rpc.close();
+        FakeNode node = new FakeNode().withBudget(new StorageBudget(100_000, Duration.ofDays(1)));
+        rpc = new RpcHarness(directory, RpcHarness.defaults(), node).withLedger();
+        String data = "x".repeat(60_000);
+        batch("a", 1, at -> data);
+        assertThat(rpc.error("log.append", "['a','x']").at("/data/code").asText())
+                .isEqualTo("BUDGET_EXHAUSTED");
+
+        assertThat(batch("a", 2, at -> data)).containsExactly("repeated");
+        assertThat(outcome("['a','" + data + "','0']")).isEqualTo("{outcome:repeated,index:1}");
     }
 
     @Test

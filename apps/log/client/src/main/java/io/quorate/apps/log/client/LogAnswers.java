@@ -34,6 +34,8 @@ public final class LogAnswers {
 
     private static final String LOG = "the log's full name";
     private static final String CREATED = "true if this call has created the log; otherwise absent";
+    private static final String APPEND_HEIGHT = "the block that executed this call, or in whose state it was answered";
+    private static final String APPEND_TX = "this call's transaction; all zeros if the call has needed none";
     private static final String OLDEST = "the lowest index that was not trimmed";
     private static final String NEWEST = "the index of the last append; 0 if there was none";
 
@@ -63,8 +65,8 @@ public final class LogAnswers {
             @Doc("if unmet, the index that the entry would have had")
             Optional<Long> nextIndex,
 
-            @Doc("the block that executed this call") Height height,
-            @Doc("this call's transaction") TransactionId txId,
+            @Doc(APPEND_HEIGHT) Height height,
+            @Doc(APPEND_TX) TransactionId txId,
             @Doc(CREATED) Optional<Boolean> created) {
         /**
          * Converts the module's result of an append.
@@ -82,6 +84,13 @@ public final class LogAnswers {
                     height,
                     txId,
                     !existed && result.getAppended() == 1 ? Optional.of(true) : Optional.empty());
+        }
+
+        /** The outcome of an append that was not sent, because the state after this block has its entry. */
+        public static Appended found(String log, long index, Height height) {
+            LogProto.Result repeated =
+                    LogProto.Result.newBuilder().setRepeated(index).build();
+            return of(log, repeated, height, new TransactionId(Hash.ZERO), true);
         }
 
         private static Optional<Long> ifSet(long index) {
@@ -110,8 +119,8 @@ public final class LogAnswers {
             @Doc("the outcomes of the first entries, at least one; the call has sent none of the others")
             List<BatchOutcome> entries,
 
-            @Doc("the block that executed this call") Height height,
-            @Doc("this call's transaction") TransactionId txId,
+            @Doc(APPEND_HEIGHT) Height height,
+            @Doc(APPEND_TX) TransactionId txId,
             @Doc(CREATED) Optional<Boolean> created) {
         /** The outcome of an entry, counted from 0, as if it had been appended alone. */
         public Appended get(int position) {

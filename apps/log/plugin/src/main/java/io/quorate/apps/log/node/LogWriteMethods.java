@@ -1,6 +1,5 @@
 package io.quorate.apps.log.node;
 
-import com.google.protobuf.ByteString;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;
@@ -14,7 +13,6 @@ import io.quorate.apps.log.client.LogAnswers.Trimmed;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
-import io.quorate.chain.module.StateReader;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.log.LogCalls;
@@ -44,6 +42,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 /** The methods that change a log. The node signs them. */
 record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
@@ -57,7 +56,8 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
             signed = true,
             scope = Scope.APPEND)
     @Doc("Appends an entry, signed by this node, and returns when the outcome is final. The data is in the log"
-            + " exactly if the result has an index. Give either data or dataHex.")
+            + " exactly if the result has an index. Give either data or dataHex. If the log has the entry with this id"
+            + " already, the node answers without a transaction.")
     CompletableFuture<RpcAnswer<Appended>> append(
             @Doc(LogLookup.NAME) @Values(min = 1, max = LogNames.MAX_LENGTH) String log,
             @Doc("the data, up to " + LogCalls.MAX_DATA_BYTES + " bytes of UTF-8") Optional<String> data,
@@ -75,8 +75,16 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
         Operation append = Arguments.valid("ifRevision", () -> LogCalls.append(name, bytes, id, ifIndex, ifRevision));
         Signer signer = signer("log.append", call.caller(), name, ifRevision);
         boolean existed = exists(name, ifExists);
+        if (id.isPresent()) {
+            EarlierAppends earlier = new EarlierAppends(rpc.node().blocks(), name, signer);
+            // Clients accept another index than ifIndex only from a transaction.
+            Optional<Long> found = earlier.find(id.get(), bytes).filter(index -> index.equals(ifIndex.orElse(index)));
+            if (found.isPresent()) {
+                return answered(counted(earlier.repeated(List.of(found.get())).get(0)));
+            }
+        }
         return rpc.calls()
-                .send(call.caller(), signer, append, true, done -> counted(name, done, existed))
+                .send(call.caller(), signer, append, true, done -> counted(outcome(name, done, existed)))
                 .thenApply(new LogRemedy(logs.of(call.caller()), name)::addTo);
     }
 
@@ -95,7 +103,8 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
             scope = Scope.APPEND)
     @Doc(
             "Appends entries in their order, in one transaction that this node signs. It takes the first entry, and as many"
-                    + " more as fit and would succeed, and none after a conflict that the node knows of. Call it again with the"
+                    + " more as fit and would succeed, and none after a conflict that the node knows of. It sends no entry"
+                    + " that the log has already: it stops before one, or answers for those at the beginning without a transaction. Call it again with the"
                     + " remaining ones. After any error, it is safe to repeat the call at a node of the same member.")
     CompletableFuture<RpcAnswer<AppendedBatch>> appendBatch(
             @Doc(LogLookup.NAME) @Values(min = 1, max = LogNames.MAX_LENGTH) String log,
@@ -112,36 +121,57 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
         String own = ownMember(call.caller(), member);
         Signer signer = signer("log.appendBatch", call.caller(), name, ifRevision);
         boolean existed = exists(name, ifExists);
-        StateReader state = new TableReader(rpc.node().blocks().state());
-        List<Operation> appends = new ArrayList<>();
+        List<Operation> appends = Arguments.valid(
+                "ifRevision",
+                () -> IntStream.range(0, entries.size())
+                        .mapToObj(i -> LogCalls.append(
+                                name, data.get(i), Optional.of(entries.get(i).id()), Optional.empty(), ifRevision))
+                        .toList());
+        EarlierAppends earlier = new EarlierAppends(rpc.node().blocks(), name, signer);
+        List<Long> found = IntStream.range(0, entries.size())
+                .mapToObj(i -> earlier.find(entries.get(i).id(), data.get(i)))
+                .takeWhile(Optional::isPresent)
+                .map(Optional::orElseThrow)
+                .toList();
+        if (!found.isEmpty()) {
+            return answered(batch(own, earlier.repeated(found)));
+        }
+        int count = 1;
         // A conflict fails no transaction, so the entries after it would be appended and leave a gap.
-        boolean conflicts = false;
-        for (int i = 0; i < entries.size() && !conflicts; i++) {
-            String id = entries.get(i).id();
-            Bytes bytes = data.get(i);
-            appends.add(Arguments.valid(
-                    "ifRevision", () -> LogCalls.append(name, bytes, Optional.of(id), Optional.empty(), ifRevision)));
-            conflicts = LogTables.indexOf(state, name, own, id)
-                    .filter(index -> !LogTables.hasData(state, name, index, ByteString.copyFrom(bytes.toBytes())))
-                    .isPresent();
+        while (count < entries.size()
+                && !earlier.conflicts(entries.get(count - 1).id(), data.get(count - 1))
+                && earlier.find(entries.get(count).id(), data.get(count)).isEmpty()) {
+            count++;
         }
         return rpc.calls()
-                .sendInOrder(call.caller(), signer, appends, all -> {
-                    List<Appended> outcomes = all.stream()
-                            .map(done -> counted(name, done, existed))
-                            .toList();
-                    Appended first = outcomes.get(0);
-                    return new AppendedBatch(
-                            name,
-                            own,
-                            outcomes.stream()
-                                    .map(each -> new BatchOutcome(each.outcome(), each.index(), each.conflictIndex()))
-                                    .toList(),
-                            first.height(),
-                            first.txId(),
-                            first.created());
-                })
+                .sendInOrder(
+                        call.caller(),
+                        signer,
+                        appends.subList(0, count),
+                        all -> batch(
+                                own,
+                                all.stream()
+                                        .map(done -> outcome(name, done, existed))
+                                        .toList()))
                 .thenApply(new LogRemedy(logs.of(call.caller()), name)::addTo);
+    }
+
+    private AppendedBatch batch(String member, List<Appended> outcomes) {
+        Appended first = outcomes.get(0);
+        return new AppendedBatch(
+                first.log(),
+                member,
+                outcomes.stream()
+                        .map(this::counted)
+                        .map(each -> new BatchOutcome(each.outcome(), each.index(), each.conflictIndex()))
+                        .toList(),
+                first.height(),
+                first.txId(),
+                first.created());
+    }
+
+    private static <T> CompletableFuture<RpcAnswer<T>> answered(T result) {
+        return CompletableFuture.completedFuture(new RpcAnswer.Result<>(result));
     }
 
     /** Checks all entries of a batch. */
@@ -214,8 +244,11 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
         return false;
     }
 
-    private Appended counted(String log, SignedCalls.Executed done, boolean existed) {
-        Appended answer = Appended.of(log, result(done), done.height(), done.id(), existed);
+    private static Appended outcome(String log, SignedCalls.Executed done, boolean existed) {
+        return Appended.of(log, result(done), done.height(), done.id(), existed);
+    }
+
+    private Appended counted(Appended answer) {
         metrics.count(answer.outcome());
         return answer;
     }

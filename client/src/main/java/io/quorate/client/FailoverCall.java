@@ -377,10 +377,7 @@ final class FailoverCall {
         }
 
         private void unanswered(IOException e) {
-            boolean received = sent
-                    && !(e instanceof ConnectException
-                            || e instanceof HttpConnectTimeoutException
-                            || AccessException.isPermanent(e));
+            boolean received = sent && mayHaveArrived(e);
             if (e instanceof HistoryChangedException || (received && !isRepeatable())) {
                 fail(e);
             } else {
@@ -397,6 +394,12 @@ final class FailoverCall {
             session.avoid(node);
             next.run();
         }
+    }
+
+    static boolean mayHaveArrived(IOException failure) {
+        return !(failure instanceof ConnectException
+                || failure instanceof HttpConnectTimeoutException
+                || AccessException.isPermanent(failure));
     }
 
     private boolean mayHaveSentFalseHeight() {

@@ -3,6 +3,7 @@ package io.quorate.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.protocol.types.ChainId;
+import io.quorate.api.rpc.MethodKind;
 import io.quorate.protocol.types.Height;
 import java.io.IOException;
 import java.net.URI;
@@ -248,6 +249,16 @@ public final class RpcConnection {
      */
     public boolean hasHadAnswer() {
         return session.hasHadAnswer();
+    }
+
+    /** Whether a method makes the node sign a transaction, and may have done so although its call has failed like this. */
+    public static boolean mayHaveSigned(String method, Exception failure) {
+        if (FailoverCall.kindOf(method) != MethodKind.SIGNED_WRITE || failure instanceof HistoryChangedException) {
+            return false;
+        }
+        return failure instanceof IOException unanswered
+                ? FailoverCall.mayHaveArrived(unanswered)
+                : failure instanceof RpcErrorException error && error.mayHaveTakenEffect();
     }
 
     /** A new, empty object for the parameters of a call. */

@@ -76,7 +76,7 @@ public record RpcClient(RpcConnection connection) {
     /**
      * Makes calls through the typed client, all within one timeout.
      *
-     * @param what name of the call, for error messages
+     * @param what the method, which an error names, and which decides whether a failure leaves a write in doubt
      * @throws OperatorException if the call fails
      */
     public <T> T typed(String what, Call<T> call) throws InterruptedException {
@@ -93,10 +93,16 @@ public record RpcClient(RpcConnection connection) {
         try {
             return call.of(new QuorateClient(connection));
         } catch (RpcErrorException e) {
-            throw OperatorException.failure(what + ": " + describe(e), e);
+            throw failure(what, what + ": " + describe(e), e);
         } catch (IOException e) {
-            throw unreachable(e);
+            throw failure(what, String.valueOf(unreachable(e).getMessage()), e);
         }
+    }
+
+    private static OperatorException failure(String method, String problem, Exception cause) {
+        return RpcConnection.mayHaveSigned(method, cause)
+                ? OperatorException.inDoubt(problem, cause)
+                : OperatorException.failure(problem, cause);
     }
 
     /**

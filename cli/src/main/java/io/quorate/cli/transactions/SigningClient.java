@@ -205,8 +205,8 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
             if (status instanceof Submission.Final answer) {
                 return answer;
             }
-            throw OperatorException.failure(
-                    TxCommand.describe(status) + "; see quorate diagnose, and " + statusCommand(transaction));
+            throw OperatorException.inDoubt(
+                    TxCommand.describe(status) + "; see quorate diagnose, and " + statusCommand(transaction), null);
         } catch (RpcErrorException e) {
             if (e.mayHaveTakenEffect()) {
                 throw inDoubt("tx.submit: " + RpcClient.describe(e), transaction, e);
@@ -234,7 +234,7 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
     }
 
     private static OperatorException inDoubt(String problem, Transaction transaction, Exception cause) {
-        return OperatorException.failure(problem + "; before retrying, check " + statusCommand(transaction), cause);
+        return OperatorException.inDoubt(problem + "; before retrying, check " + statusCommand(transaction), cause);
     }
 
     private static String statusCommand(Transaction transaction) {

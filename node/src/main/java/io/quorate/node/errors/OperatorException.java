@@ -15,20 +15,23 @@ import org.jspecify.annotations.Nullable;
 public final class OperatorException extends RuntimeException {
     private final int exitStatus;
     private final List<RuntimeException> parts;
+    private final boolean inDoubt;
 
     private OperatorException(int exitStatus, String message, @Nullable Throwable cause) {
-        this(exitStatus, message, cause, List.of());
+        this(exitStatus, message, cause, List.of(), false);
     }
 
-    private OperatorException(int exitStatus, String message, @Nullable Throwable cause, List<RuntimeException> parts) {
+    private OperatorException(
+            int exitStatus, String message, @Nullable Throwable cause, List<RuntimeException> parts, boolean inDoubt) {
         super(message, cause);
         this.exitStatus = exitStatus;
         this.parts = parts;
+        this.inDoubt = inDoubt;
     }
 
     /** Several problems in one message. */
     static OperatorException of(int exitStatus, String message, List<RuntimeException> parts) {
-        OperatorException all = new OperatorException(exitStatus, message, null, parts);
+        OperatorException all = new OperatorException(exitStatus, message, null, parts, false);
         parts.forEach(all::addSuppressed);
         return all;
     }
@@ -70,6 +73,17 @@ public final class OperatorException extends RuntimeException {
     /** The command failed with a cause: exit status 1. */
     public static OperatorException failure(String message, Throwable cause) {
         return new OperatorException(1, message, cause);
+    }
+
+    /** The command has not learnt the outcome of a write: exit status 1. */
+    public static OperatorException inDoubt(String problem, @Nullable Throwable cause) {
+        return new OperatorException(
+                1, problem + "; the write may have taken effect, or still may", cause, List.of(), true);
+    }
+
+    /** Whether this is {@link #inDoubt}, so that a command which can be repeated safely should say how. */
+    public boolean isInDoubt() {
+        return inDoubt;
     }
 
     /** The same failure with another exit status, for a command whose status 1 has a meaning of its own. */

@@ -1,72 +1,93 @@
 package io.quorate.apps.log.cli;
 
+import io.quorate.api.text.Utf8Text;
 import io.quorate.apps.log.client.NewEntry;
-import io.quorate.cli.terminal.DataStreams;
+import io.quorate.crypto.file.TextFile;
 import io.quorate.modules.log.LogCalls;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Bytes;
+import java.nio.file.FileSystemException;
 import java.util.AbstractList;
 import java.util.Arrays;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** The input of {@code quorate log append --lines}. Every line has an id, so that the command can be repeated. */
+/**
+ * The entries of {@code quorate log append --lines}. Each has an id, so that the command can be repeated. Neither the data
+ * nor the ids depend on line ends, byte order marks or blank lines, which an editor may change between two attempts.
+ */
 final class InputLines extends AbstractList<NewEntry> {
-    private static final int MAX_INPUT_BYTES = 64 << 20;
+    static final int MAX_INPUT_BYTES = 64 << 20;
 
     private final byte[] input;
-
-    /** For each line, the offset of its newline or of the input's end. */
-    private final int[] ends;
-
     private final String idPrefix;
 
-    private InputLines(byte[] input, int[] ends, String idPrefix) {
-        this.input = input;
-        this.ends = ends;
-        this.idPrefix = idPrefix;
-    }
+    /** For each entry, the offset of its line. */
+    private final int[] starts;
 
     /** @throws OperatorException if any line could not be appended */
-    static InputLines read(DataStreams streams, String file, Optional<String> id) {
-        byte[] input = streams.file(file, MAX_INPUT_BYTES).toBytes();
-        int[] ends = IntStream.rangeClosed(0, input.length)
-                .filter(at -> at < input.length ? input[at] == '\n' : at > 0 && input[at - 1] != '\n')
+    InputLines(byte[] input, String idPrefix) {
+        this.input = input;
+        this.idPrefix = idPrefix;
+        this.starts = IntStream.range(0, input.length)
+                .filter(at -> startsLine(at) && !text(at).isBlank())
                 .toArray();
-        InputLines lines =
-                new InputLines(input, ends, id.orElseGet(() -> UUID.randomUUID().toString()));
-        for (int line = 0; line < ends.length; line++) {
-            if (lines.length(line) > LogCalls.MAX_DATA_BYTES) {
-                throw OperatorException.usage("nothing was appended: line " + (line + 1) + " has " + lines.length(line)
-                        + " bytes, and an entry has at most " + LogCalls.MAX_DATA_BYTES);
-            }
-        }
-        var unused = OperatorException.check("--id: ", () -> id.map(LogCalls::requireId));
-        var unusedToo = OperatorException.check(
-                "--id, with the number of the last line: ", () -> LogCalls.requireId(lines.id(ends.length - 1)));
-        return lines;
+        var unused = OperatorException.check(
+                "--id, with the number of the last entry: ", () -> LogCalls.requireId(id(starts.length - 1)));
     }
 
     @Override
     public int size() {
-        return ends.length;
+        return starts.length;
     }
 
     @Override
-    public NewEntry get(int line) {
-        return new NewEntry(id(line), Bytes.of(Arrays.copyOfRange(input, ends[line] - length(line), ends[line])));
+    public NewEntry get(int entry) {
+        return new NewEntry(id(entry), Bytes.ofText(text(starts[entry])));
     }
 
-    String idPrefix() {
-        return idPrefix;
+    /** The number that an editor shows for the line of an entry. */
+    long lineOf(int entry) {
+        return lineAt(starts[entry]);
     }
 
-    private String id(int line) {
-        return idPrefix + "-" + (line + 1);
+    private long lineAt(int start) {
+        return IntStream.rangeClosed(0, start).filter(this::startsLine).count();
     }
 
-    private int length(int line) {
-        return ends[line] - (line == 0 ? 0 : ends[line - 1] + 1);
+    private boolean startsLine(int at) {
+        return at == 0 || input[at - 1] == '\n' || (input[at - 1] == '\r' && input[at] != '\n');
+    }
+
+    private String id(int entry) {
+        return idPrefix + "-" + (entry + 1);
+    }
+
+    private String text(int start) {
+        int end = start;
+        while (end < input.length && input[end] != '\n' && input[end] != '\r') {
+            end++;
+        }
+        Bytes line;
+        try {
+            // Any line may have a byte order mark, because the input may be several files in a row.
+            line = Bytes.of(TextFile.content(Arrays.copyOfRange(input, start, end), "the input"));
+        } catch (FileSystemException e) {
+            throw refusal(start, "is encoded in UTF-16: save the input as UTF-8");
+        }
+        if (line.length() > LogCalls.MAX_DATA_BYTES) {
+            throw refusal(
+                    start, "has " + line.length() + " bytes, and an entry has at most " + LogCalls.MAX_DATA_BYTES);
+        }
+        String text =
+                Utf8Text.of(line).orElseThrow(() -> refusal(start, "is not valid UTF-8: save the input as UTF-8"));
+        if (text.indexOf('\0') >= 0) {
+            throw refusal(
+                    start, "has a zero byte, as UTF-16 and binary files do: remove it, or save the input as UTF-8");
+        }
+        return text;
+    }
+
+    private OperatorException refusal(int start, String problem) {
+        return OperatorException.usage("nothing was appended: line " + lineAt(start) + " " + problem);
     }
 }

@@ -2,12 +2,9 @@ package io.quorate.apps.log.cli;
 
 import io.quorate.api.json.Json;
 import io.quorate.apps.log.client.AppendConditions;
-import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.LogAnswers.Appended;
-import io.quorate.apps.log.client.LogAnswers.ListedLog;
 import io.quorate.apps.log.client.LogClient;
 import io.quorate.apps.log.client.NewEntry;
-import io.quorate.chain.module.Operation;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DataStreams;
@@ -15,13 +12,12 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.modules.log.LogCalls;
-import io.quorate.modules.log.LogModule;
-import io.quorate.modules.log.LogNames;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
@@ -37,7 +33,7 @@ import picocli.CommandLine.Parameters;
         exitCodeListHeading = "%nExit status:%n",
         exitCodeList = {
             "0:The entry is in the log, by this call or an earlier one with the same --id.",
-            "1:The command failed. After a timeout, the entry may still be appended.",
+            "1:The command failed. If the entry may be appended nevertheless, the error says how to repeat it.",
             LogAppendCommand.NOT_APPENDED + ":Nothing was appended, because of --id or --if-index."
         },
         footer = {
@@ -69,15 +65,16 @@ final class LogAppendCommand implements Callable<Integer> {
     @Option(
             names = "--lines",
             description =
-                    "Append one entry for each line of --data-file, or else of standard input, in their order. The command first reads"
-                            + " and checks all of it, up to 64 MiB. Line N gets the id ID-N.")
+                    "Append one entry for each line of --data-file, or else of standard input, in their order. It leaves out"
+                            + " line ends, byte order marks and blank lines. The command first reads and checks all input, which is up to"
+                            + " 64 MiB of UTF-8. The Nth entry gets the id ID-N.")
     private boolean lines;
 
     @Option(
             names = "--id",
             paramLabel = "ID",
             description =
-                    "Append nothing if your member has an entry with this id in the log, so that the command is safe to repeat.")
+                    "Append nothing if your member has an entry with this id in the log, so that the command is safe to repeat. Default: a random one.")
     private Optional<String> id = Optional.empty();
 
     @Option(names = "--if-index", paramLabel = "INDEX", description = "Append only if the entry gets this index.")
@@ -100,7 +97,10 @@ final class LogAppendCommand implements Callable<Integer> {
     @Mixin
     private final SigningOptions signing = new SigningOptions();
 
-    /** How many lines have their outcome. */
+    /** The given id, or a random one. */
+    private String usedId = "";
+
+    /** How many entries of {@code --lines} have their outcome. */
     private int linesDone;
 
     LogAppendCommand(Terminal terminal) {
@@ -110,6 +110,8 @@ final class LogAppendCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         ifRevision.ifPresent(revision -> LogCommand.requirePositive("--if-revision", revision));
+        usedId = OperatorException.check("--id: ", () -> id.map(LogCalls::requireId))
+                .orElseGet(() -> UUID.randomUUID().toString());
         if (lines) {
             return appendLines();
         }
@@ -117,13 +119,18 @@ final class LogAppendCommand implements Callable<Integer> {
             throw OperatorException.usage("log append: specify either DATA (- for standard input) or --data-file FILE");
         }
         ifIndex.ifPresent(index -> LogCommand.requirePositive("--if-index", index));
-        var unused = OperatorException.check("--id: ", () -> id.map(LogCalls::requireId));
         DataStreams streams = new DataStreams(terminal);
         Bytes data = text.isPresent()
                 ? streams.argument(text.get(), LogCalls.MAX_DATA_BYTES)
                 : streams.file(file.orElseThrow(), LogCalls.MAX_DATA_BYTES);
         RpcClient client = node.client();
-        Appended result = append(client, signing.client(client, terminal), data, id);
+        Optional<SigningClient> local = signing.client(client, terminal);
+        Appended result;
+        try {
+            result = adviceIfInterrupted().during(() -> append(client, local, data));
+        } catch (OperatorException e) {
+            throw e.isInDoubt() ? OperatorException.failure(e.getMessage() + ": " + howToRepeat(), e) : e;
+        }
         boolean isInLog = result.index().isPresent();
         if (!node.printed(result, terminal)) {
             (isInLog ? terminal : terminal.messages()).show(describe(result));
@@ -146,28 +153,32 @@ final class LogAppendCommand implements Callable<Integer> {
             throw OperatorException.usage(
                     "--lines reads --data-file or standard input, and cannot be combined with DATA or --if-index");
         }
-        InputLines input = InputLines.read(new DataStreams(terminal), file.orElse(DataStreams.STANDARD_INPUT), id);
+        InputLines input = new InputLines(
+                new DataStreams(terminal)
+                        .file(file.orElse(DataStreams.STANDARD_INPUT), InputLines.MAX_INPUT_BYTES)
+                        .toBytes(),
+                usedId);
         RpcClient client = node.client();
         Optional<SigningClient> local = signing.client(client, terminal);
         String name = LogCommand.fullName(log, client, local);
         List<Appended> creating = new ArrayList<>();
         Consumer<Appended> report = result -> {
             result.created().ifPresent(created -> creating.add(result));
-            reportLine(result);
+            reportLine(input, result);
         };
         boolean isComplete;
         try {
-            isComplete = local.isPresent()
-                    ? appendSingly(client, local, input, report)
-                    : client.typedSeries(
-                            "log.appendBatch",
-                            typed -> new LogClient(typed, Optional.empty())
-                                    .appendAll(name, input, conditions(), report));
+            isComplete = adviceIfInterrupted()
+                    .during(() -> local.isPresent()
+                            ? appender(local.get(), name).appendAll(input, report)
+                            : client.typedSeries(
+                                    "log.appendBatch",
+                                    typed -> new LogClient(typed, Optional.empty())
+                                            .appendAll(name, input, conditions(), report)));
         } catch (OperatorException e) {
             throw OperatorException.failure(
-                    "line " + (linesDone + 1) + ": " + e.getMessage()
-                            + "; the lines before it are in the log: to resume, repeat the command with --id "
-                            + input.idPrefix(),
+                    "line " + input.lineOf(linesDone) + ": " + e.getMessage() + "; the lines before it are in the log: "
+                            + howToRepeat(),
                     e);
         }
         if (isComplete && !node.isJson()) {
@@ -177,31 +188,18 @@ final class LogAppendCommand implements Callable<Integer> {
             noteCreation(client, result);
         }
         if (!isComplete) {
-            terminal.messages().show("the command has stopped after line " + linesDone);
+            terminal.messages().show("the command has stopped after line " + input.lineOf(linesDone - 1));
         }
         return isComplete ? 0 : NOT_APPENDED;
     }
 
-    private boolean appendSingly(
-            RpcClient client, Optional<SigningClient> local, List<NewEntry> entries, Consumer<Appended> report)
-            throws InterruptedException {
-        for (NewEntry entry : entries) {
-            Appended result = append(client, local, entry.data(), Optional.of(entry.id()));
-            report.accept(result);
-            if (result.index().isEmpty()) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private void reportLine(Appended result) {
+    private void reportLine(InputLines input, Appended result) {
         linesDone++;
         if (node.isJson()) {
             terminal.print(Json.printable(Json.of(result)));
         }
         if (result.index().isEmpty()) {
-            terminal.messages().show("line " + linesDone + ": " + describe(result));
+            terminal.messages().show("line " + input.lineOf(linesDone - 1) + ": " + describe(result));
         }
     }
 
@@ -209,32 +207,28 @@ final class LogAppendCommand implements Callable<Integer> {
         return new AppendConditions(ifRevision, ifExists);
     }
 
-    private Appended append(RpcClient client, Optional<SigningClient> local, Bytes data, Optional<String> entryId)
-            throws InterruptedException {
+    private Appended append(RpcClient client, Optional<SigningClient> local, Bytes data) throws InterruptedException {
         if (local.isEmpty()) {
             return client.typed(
                     "log.append",
-                    typed -> new LogClient(typed, Optional.empty()).append(log, data, entryId, ifIndex, conditions()));
+                    typed -> new LogClient(typed, Optional.empty())
+                            .append(log, data, Optional.of(usedId), ifIndex, conditions()));
         }
-        String name = LogCommand.fullName(log, client, local);
-        Operation append = OperatorException.check("", () -> LogCalls.append(name, data, entryId, ifIndex, ifRevision));
-        boolean existed = linesDone > 0 || LogNames.isShared(name) || exists(client, name);
-        if (ifExists && !existed) {
-            throw OperatorException.failure("NO_SUCH_LOG: " + LogAnswers.noSuchLog(name));
-        }
-        SigningClient.Done done = local.get().perform(append);
-        return Appended.of(
-                name,
-                done.result(LogModule.SCHEMA, result -> !result.hasTrimmed() && !result.hasAttested()),
-                done.height(),
-                done.id(),
-                existed);
+        return appender(local.get(), LogCommand.fullName(log, client, local))
+                .append(OperatorException.check("", () -> new NewEntry(usedId, data)), ifIndex);
     }
 
-    private static boolean exists(RpcClient client, String name) throws InterruptedException {
-        ListedLog found = client.typed("log.get", typed -> new LogClient(typed, Optional.empty()).get(name))
-                .log();
-        return found.newest() > 0 || found.revision().isPresent();
+    private LocalAppender appender(SigningClient local, String name) throws InterruptedException {
+        return new LocalAppender(local, name, conditions(), id.isEmpty());
+    }
+
+    private LastWords adviceIfInterrupted() {
+        return new LastWords(terminal, "interrupted before the outcome was known: " + howToRepeat());
+    }
+
+    private String howToRepeat() {
+        return "to append nothing twice, repeat the command with "
+                + (id.isPresent() ? "the same --id" : "--id " + usedId);
     }
 
     private static String describe(Appended result) {

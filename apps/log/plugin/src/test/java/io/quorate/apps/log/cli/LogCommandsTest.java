@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.json.Json;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.store.TableReader;
@@ -24,7 +25,12 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URL;
+import java.net.URLConnection;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -32,6 +38,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -187,13 +195,106 @@ class LogCommandsTest {
                 .isEqualTo(time);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "a \r\n\tb\u00e9\r\n",
+                "a \r\tb\u00e9",
+                "\ufeffa \n\ufeff\tb\u00e9\n",
+                "\ufeff\r\na \n\n \t\n\tb\u00e9\n\n"
+            })
+    void aSavedFileGivesTheEntriesAndIdsOfACleanOne(String saved) {
+        for (String text : List.of(saved, "a \n\tb\u00e9\n")) {
+            pipe("log append saved --lines --id import", text.getBytes(UTF_8), false);
+
+            assertThat(run(0, "log read saved")).isEqualTo("a \n\tb\u00e9\n");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            UTF-16         | line 1 is encoded in UTF-16
+            x-UTF-16LE-BOM | line 1 is encoded in UTF-16
+            UTF-16LE       | line 1 has a zero byte
+            windows-1252   | line 4 is not valid UTF-8
+            """)
+    void noLineOfAFileInAnotherEncodingIsAppended(String encoding, String cause) throws IOException {
+        Files.writeString(directory.resolve("encoded"), "a\r\n\r\nb\r\n\u00e9\r\n", Charset.forName(encoding));
+
+        assertThat(run(2, "log append encoded --lines --data-file DIR/encoded"))
+                .contains("nothing was appended: " + cause, "as UTF-8");
+        assertThat(run(0, "log list")).doesNotContain("encoded");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            lost-1 | log.append      | x
+            lost-2 | log.appendBatch | --lines --data-file DIR/x
+            lost-3 | tx.submit       | x --key-file DIR/keystore/lost-3.json
+            lost-4 | tx.submit       | --lines --data-file DIR/x --key-file DIR/keystore/lost-4.json CHAIN
+            """)
+    void theAdviceAfterALostAnswerNeitherDuplicatesTheEntryNorCostsAnything(String log, String method, String options)
+            throws IOException {
+        Files.writeString(directory.resolve("x"), "x\n");
+        if (options.contains("--key-file")) {
+            run(0, "key generate --purpose=instance --no-passphrase --base-path=DIR --name=" + log);
+            run(0, "instance register " + log + " --prefix lost --key-file DIR/keystore/" + log + ".json");
+        }
+        String append = "log append " + log + " " + options;
+
+        Matcher advice =
+                Pattern.compile("repeat the command with (--id [\\w-]+)").matcher(losing(method, append));
+
+        assertThat(advice.find()).isTrue();
+        JsonNode repeated = entry(append + " --json " + advice.group(1));
+        assertThat(repeated.get("outcome").asText()).isEqualTo("repeated");
+        assertThat(repeated.get("txId").asText()).matches("0{64}");
+        assertThat(run(0, "log read " + log)).isEqualTo("x\n");
+    }
+
+    @Test
+    void onlyAWriteThatMayHaveRunIsInDoubt() throws IOException {
+        assertThat(losing("kv.put", "kv put lost x")).contains("may have taken effect");
+        assertThat(losing("log.share", "log share lost --retention 1h")).contains("may have taken effect");
+        assertThat(losing("log.get", "log show lost")).doesNotContain("may have taken effect");
+        assertThat(run(1, "log append @none x")).doesNotContain("--id");
+    }
+
+    /** The error of a command whose node executes a method, but whose connection breaks before the answer. */
+    private String losing(String method, String line) throws IOException {
+        HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        proxy.createContext("/", exchange -> {
+            byte[] request = exchange.getRequestBody().readAllBytes();
+            URLConnection node = new URL(cluster.node("alice").rpcUrl()).openConnection();
+            node.setDoOutput(true);
+            node.getOutputStream().write(request);
+            byte[] answer = node.getInputStream().readAllBytes();
+            if (!Json.read(request).get("method").asText().equals(method)) {
+                exchange.sendResponseHeaders(200, answer.length);
+                exchange.getResponseBody().write(answer);
+            }
+            exchange.close();
+        });
+        proxy.start();
+        try {
+            String[] words = words(line);
+            words[words.length - 1] =
+                    "--rpc=http://127.0.0.1:" + proxy.getAddress().getPort();
+            CommandResult result = CommandResult.of(words);
+            assertThat(result.status()).as("%s", result).isOne();
+            return result.err();
+        } finally {
+            proxy.stop(0);
+        }
+    }
+
     @Test
     void linesStopAtAConflictAndAnEntryIsFoundByItsId() throws IOException {
         run(0, "log append found other --id import-3");
-        Files.writeString(directory.resolve("five"), "a\nb\nc\nd\ne\n");
+        Files.writeString(directory.resolve("five"), "a\nb\n\nc\nd\ne\n");
 
         assertThat(run(3, "log append found --lines --id import --data-file DIR/five"))
-                .contains("line 3: not appended", "stopped after line 3");
+                .contains("line 4: not appended", "stopped after line 4");
 
         assertThat(run(0, "log read found")).isEqualTo("other\na\nb\n");
         assertThat(run(0, "log read found --id import-2")).isEqualTo("b");

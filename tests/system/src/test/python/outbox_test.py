@@ -1,6 +1,6 @@
-"""Kills the programs of examples/log/outbox.py and their database while rows pass through a log.
+"""Passes rows through a log with examples/log/outbox.py.
 
-The arguments are those of the example from the log on. The caller kills the node meanwhile.
+The arguments are the name of a scenario, and those of the example from the log on.
 """
 
 import glob
@@ -10,6 +10,7 @@ import subprocess
 import sys
 import tempfile
 import time
+import uuid
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 
@@ -46,11 +47,13 @@ def count(database, table):
 
 class Program:
     def __init__(self, task, database):
-        self.command = [sys.executable, "outbox.py", task, f"host={home} user=test dbname={database}", *sys.argv[1:]]
+        self.command = [sys.executable, "outbox.py", task, f"host={home} user=test dbname={database}", *sys.argv[2:]]
+        self.restarts = 0
         self.process = subprocess.Popen(self.command)
 
     def supervise(self):
         if self.process.poll() is not None:
+            self.restarts += 1
             self.process = subprocess.Popen(self.command)
 
     def kill(self):
@@ -61,7 +64,7 @@ class Program:
 def insert(writer, numbers):
     with psycopg.connect(host=home, user="test", dbname="shop", autocommit=True) as connection:
         for number in numbers:
-            connection.execute("INSERT INTO outbox (payload) VALUES (%s)", [f"{writer} {number}".encode()])
+            connection.execute("INSERT INTO outbox (payload) VALUES (%s)", [f"{writer} {number}"])
 
 
 def insert_concurrently(first, end):
@@ -81,22 +84,8 @@ def kill_at_the_worst_moment(victims, database, table, change, rows):
             program.kill()
 
 
-with ExitStack() as cleanup:
-    home, programs = tempfile.mkdtemp(), []
-    cleanup.callback(shutil.rmtree, home)
-    if USER:
-        shutil.chown(home, USER)
-    server("initdb", "--username=test", "--auth=trust", "--no-sync")
-    start = ("pg_ctl", "--wait", "--log=log", f"--options=-k {home} -c listen_addresses=")
-    server(*start, "start")
-    cleanup.callback(server, "pg_ctl", "--mode=immediate", "stop")
-    for name in ("shop", "depot"):
-        sql("postgres", f"CREATE DATABASE {name}")
-        sql(name, open("outbox.sql").read())
-    programs += [Program("drain", "shop"), Program("drain", "shop"), Program("follow", "depot")]
-    for each in programs:
-        cleanup.callback(each.kill)
-
+def kills():
+    """Kills the programs and their database. The caller kills the node meanwhile."""
     # A row whose number is the lowest, and which is committed last.
     with psycopg.connect(host=home, user="test", dbname="shop") as late:
         late.execute("INSERT INTO outbox (payload) VALUES ('late 0')")
@@ -122,3 +111,44 @@ with ExitStack() as cleanup:
         arrived.setdefault(writer, []).append(int(number))
     assert arrived == {"late": [0], "last": [0], **{str(writer): list(range(ROWS)) for writer in range(WRITERS)}}, arrived
     print(sum(map(len, arrived.values())), "rows have arrived once")
+
+
+def obstacles():
+    """The log is trimmed up to its entry "oldest", and the budget is smaller than the backlog."""
+    shared_id, other_id = uuid.uuid4(), uuid.uuid4()
+    rows = [(shared_id, "first"), (shared_id, "first"), (shared_id, "second"), (other_id, "third")]
+    sql("shop", "INSERT INTO outbox (id, payload) SELECT * FROM unnest(%s::uuid[], %s::text[])", *map(list, zip(*rows)))
+    until("the rows with one id", lambda: count("shop", "outbox") == 0)
+    sql("shop", "INSERT INTO outbox (id, payload) VALUES (%s, 'fourth')", other_id)
+    sql("shop", r"INSERT INTO outbox (payload) VALUES ('C:\\new\101 \n é')")
+    try:
+        sql("shop", "INSERT INTO outbox (payload) VALUES (%s)", b"bytes")
+        raise AssertionError("bytes have become text")
+    except psycopg.errors.CheckViolation:
+        pass
+    sql("shop", "INSERT INTO outbox (payload) SELECT rpad(n::text, 500) FROM generate_series(1, 600) n")
+
+    expected = ["oldest", "first", "third", r"C:\\new\101 \n é", *(str(n).ljust(500) for n in range(1, 601))]
+    until("the backlog", lambda: count("depot", "inbox") >= len(expected))
+    assert [payload.decode() for (payload,) in sql("depot", "SELECT payload FROM inbox ORDER BY number")] == expected
+    assert sql("shop", "SELECT payload FROM conflicts ORDER BY number") == [("second",), ("fourth",)]
+    assert not any(program.restarts for program in programs)
+    print("no obstacle has stopped the rows")
+
+
+with ExitStack() as cleanup:
+    home, programs = tempfile.mkdtemp(), []
+    cleanup.callback(shutil.rmtree, home)
+    if USER:
+        shutil.chown(home, USER)
+    server("initdb", "--username=test", "--auth=trust", "--no-sync")
+    start = ("pg_ctl", "--wait", "--log=log", f"--options=-k {home} -c listen_addresses=")
+    server(*start, "start")
+    cleanup.callback(server, "pg_ctl", "--mode=immediate", "stop")
+    for name in ("shop", "depot"):
+        sql("postgres", f"CREATE DATABASE {name}")
+        sql(name, open("outbox.sql").read())
+    programs += [Program("drain", "shop"), Program("drain", "shop"), Program("follow", "depot")]
+    for each in programs:
+        cleanup.callback(each.kill)
+    {"kills": kills, "obstacles": obstacles}[sys.argv[1]]()

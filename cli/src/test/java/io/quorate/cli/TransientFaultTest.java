@@ -134,6 +134,19 @@ class TransientFaultTest {
     }
 
     @Test
+    void aPortThatTwoServersWantIsRefusedBeforeEitherStarts() throws IOException {
+        Files.writeString(
+                Files.createDirectory(directory.resolve("node")).resolve("metrics-port"), taken.getLocalPort() + "\n");
+
+        assertThat(run("--chain dev --base-path DIR/node --port 0 --rpc-port TAKEN")
+                        .err())
+                .contains("--rpc-port and --prometheus-port are both");
+        assertThat(runSigner(createSigner(), with(with(SIGNER, "--port TAKEN"), "--prometheus-port TAKEN"))
+                        .err())
+                .contains("--port and --prometheus-port are both");
+    }
+
+    @Test
     void neitherIsRestartedAfterAWrongSetting() {
         assertThat(run(with(NODE, "--port 70000")).status()).isEqualTo(2);
         assertThat(runSigner(createSigner(), with(SIGNER, "--port 70000")).status())

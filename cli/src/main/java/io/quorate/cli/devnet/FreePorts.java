@@ -1,11 +1,11 @@
 package io.quorate.cli.devnet;
 
+import io.quorate.node.config.Ports;
 import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -42,14 +42,11 @@ public final class FreePorts implements AutoCloseable {
         } catch (IOException reserved) {
             return false;
         }
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.setReuseAddress(true);
-            socket.bind(address);
-            return true;
-        } catch (IOException taken) {
+        boolean isFree = Ports.isFree(address);
+        if (!isFree) {
             reservations.remove(reservations.size() - 1).close();
-            return false;
         }
+        return isFree;
     }
 
     @Override

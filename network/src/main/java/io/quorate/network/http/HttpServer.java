@@ -158,10 +158,9 @@ public final class HttpServer implements AutoCloseable {
         InetSocketAddress address = (InetSocketAddress) bound.channel().localAddress();
         ChannelGroup listeners = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
         listeners.add(bound.channel());
-        if (NetUtil.LOCALHOST4.equals(bind.getAddress())) {
-            // For many clients localhost is ::1. Not every machine has this address.
-            ChannelFuture second =
-                    bootstrap.bind(NetUtil.LOCALHOST6, address.getPort()).awaitUninterruptibly();
+        Optional<InetSocketAddress> also = secondAddress(address);
+        if (also.isPresent()) {
+            ChannelFuture second = bootstrap.bind(also.get()).awaitUninterruptibly();
             if (second.isSuccess()) {
                 listeners.add(second.channel());
             } else if (bind.getPort() != 0 && Transport.isPortInUse(second.cause())) {
@@ -171,6 +170,13 @@ public final class HttpServer implements AutoCloseable {
         }
         server.connections.addAll(listeners);
         return new Listening(server, listeners, address);
+    }
+
+    /** Where a server also listens, if the machine has that address: for many clients localhost is ::1. */
+    public static Optional<InetSocketAddress> secondAddress(InetSocketAddress first) {
+        return NetUtil.LOCALHOST4.equals(first.getAddress())
+                ? Optional.of(new InetSocketAddress(NetUtil.LOCALHOST6, first.getPort()))
+                : Optional.empty();
     }
 
     private ChannelInitializer<SocketChannel> initializer() {

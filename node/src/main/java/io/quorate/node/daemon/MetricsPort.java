@@ -3,11 +3,15 @@ package io.quorate.node.daemon;
 import io.quorate.crypto.file.SmallFile;
 import io.quorate.crypto.keystore.PrivateFile;
 import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.Ports;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
+import io.quorate.node.errors.Problems;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 
 /**
@@ -30,6 +34,22 @@ record MetricsPort(NodeConfig config) {
         }
         return new NodeConfig.Metrics(
                 new InetSocketAddress(settings.listen().getAddress(), Integer.parseInt(text)), OptionalInt.empty());
+    }
+
+    /** Checks a port that the node must have. One that it has kept may since have been given to another server. */
+    void check() {
+        NodeConfig.Metrics metrics = wanted();
+        if (metrics.fixed()) {
+            Problems problems = new Problems();
+            Ports.checkDistinct(
+                    List.of(
+                            Map.entry("--port", config.network().listen().getPort()),
+                            Map.entry("--rpc-port", config.rpc().listen().getPort()),
+                            Map.entry("--prometheus-port", metrics.listen().getPort())),
+                    problems);
+            problems.requireNone();
+            Ports.checkHttp(metrics.listen(), "metrics port", "--prometheus-port");
+        }
     }
 
     /** Records the port that a search has found. */

@@ -35,13 +35,8 @@ public final class StartChecks {
     static List<Runnable> ofServers(NodeConfig config, List<NodePlugin> plugins) {
         List<Runnable> checks = new ArrayList<>();
         checks.add(() -> Ports.check(config.network().listen(), "port", "--port"));
-        checks.add(() -> Ports.check(config.rpc().listen(), "RPC port", "--rpc-port"));
-        checks.add(() -> {
-            NodeConfig.Metrics metrics = new MetricsPort(config).wanted();
-            if (metrics.fixed()) {
-                Ports.check(metrics.listen(), "metrics port", "--prometheus-port");
-            }
-        });
+        checks.add(() -> Ports.checkHttp(config.rpc().listen(), "RPC port", "--rpc-port"));
+        checks.add(new MetricsPort(config)::check);
         // A base path that is no directory is one problem, and not another one for each file in it.
         if (Files.isDirectory(config.storage().basePath())) {
             checks.add(() -> RpcAccess.tokens(config));

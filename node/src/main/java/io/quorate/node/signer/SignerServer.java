@@ -41,6 +41,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -139,7 +140,10 @@ public final class SignerServer implements AutoCloseable {
     /** Adds the problems with the two addresses of a signer. */
     public static void checkPorts(InetSocketAddress listen, InetSocketAddress http, Problems problems) {
         problems.check(() -> Ports.check(listen, "port", "--port"));
-        problems.check(() -> Ports.check(http, "metrics port", "--prometheus-port"));
+        problems.check(() -> Ports.checkHttp(http, "metrics port", "--prometheus-port"));
+        Ports.checkDistinct(
+                List.of(Map.entry("--port", listen.getPort()), Map.entry("--prometheus-port", http.getPort())),
+                problems);
     }
 
     /**

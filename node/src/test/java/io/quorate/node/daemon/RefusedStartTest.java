@@ -2,6 +2,7 @@ package io.quorate.node.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
@@ -15,6 +16,7 @@ import io.quorate.node.runtime.Node;
 import io.quorate.protocol.types.Height;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,6 +84,16 @@ class RefusedStartTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertRefused(
                     Map.of(name, String.valueOf(taken.getLocalPort())), "is in use: choose another with --" + name);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rpc-port", "prometheus-port"})
+    void refusedStartForAPortThatIsTakenOnIpv6ChangesNoFile(String name) throws IOException {
+        InetAddress loopback = InetAddress.getByName("::1");
+        assumeTrue(NetworkInterface.getByInetAddress(loopback) != null);
+        try (ServerSocket taken = new ServerSocket(0, 1, loopback)) {
+            assertRefused(Map.of(name, String.valueOf(taken.getLocalPort())), "choose another with --" + name);
         }
     }
 

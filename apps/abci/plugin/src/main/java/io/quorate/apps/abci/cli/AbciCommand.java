@@ -196,7 +196,7 @@ final class AbciCommand implements Callable<Integer>, LogFormatSource {
             throw OperatorException.failure(
                     "cannot resolve --listen " + listen + ": give an IP address of this machine");
         }
-        Ports.check(bind, "port", "--listen");
+        Ports.checkHttp(bind, "port", "--listen");
         return bind;
     }
 

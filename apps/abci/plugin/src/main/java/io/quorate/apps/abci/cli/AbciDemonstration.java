@@ -9,6 +9,7 @@ import io.quorate.apps.abci.process.ShellApplication;
 import io.quorate.cli.devnet.DemoNode;
 import io.quorate.cli.devnet.Demonstration;
 import io.quorate.cli.devnet.DevnetProcess;
+import io.quorate.cli.devnet.FreePorts;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.errors.OperatorException;
@@ -78,6 +79,10 @@ final class AbciDemonstration implements Demonstration {
         }
         if (firstPort() < 1 || firstPort() > 65_535) {
             throw OperatorException.usage("--abci-port: give a number from 1 to 65535");
+        }
+        // The adapters get their ports only after the validators have started.
+        try (FreePorts ports = new FreePorts()) {
+            members.forEach(member -> ports.from(firstPort()));
         }
         genesis.ifPresent(file -> ApplicationGenesis.read("--abci-genesis", file));
         ObjectNode settings = Json.object();

@@ -33,6 +33,7 @@ class AbciOptionsTest {
         devnet --demo abci                          | 2 | with --abci COMMAND
         devnet --abci app --demo consensus          | 2 | --demo consensus cannot be combined
         devnet --abci app --abci-port 0             | 2 | --abci-port: give a number
+        devnet --abci app --abci-port 65535         | 1 | no free port found
         devnet --abci app --abci-genesis pom.xml    | 2 | --abci-genesis pom.xml: it is not valid JSON
         """)
     void aMistakeIsReportedBeforeAnythingIsCreated(String line, int status, String message) throws IOException {

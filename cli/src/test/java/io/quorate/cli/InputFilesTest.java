@@ -64,6 +64,27 @@ class InputFilesTest {
     }
 
     @Test
+    void aSpaceAfterAPassphraseIsNamedAsTheCause() throws IOException {
+        saveWithMark("passphrase", "correct horse\n", UTF_8);
+        run("key generate --purpose node --base-path DIR --passphrase-file DIR/passphrase");
+        saveWithMark("passphrase", "correct horse \n", UTF_8);
+
+        assertThat(run("key export --name node --base-path DIR --passphrase-file DIR/passphrase --out DIR/seed")
+                        .err())
+                .contains("wrong passphrase", "ends with a space");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[NaN]", "// a remark"})
+    void aSyntaxErrorRecommendsNoSettingOfTheParser(String text) throws IOException {
+        Files.writeString(directory.resolve("genesis.json"), text);
+
+        assertThat(run("genesis show DIR/genesis.json").err())
+                .contains("invalid JSON")
+                .doesNotContain("Feature");
+    }
+
+    @Test
     void aSeedFileThatOthersCanReadIsRefused() throws IOException {
         Path file = Files.writeString(directory.resolve("seed"), "ab".repeat(32));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));

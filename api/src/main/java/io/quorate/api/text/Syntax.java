@@ -13,7 +13,9 @@ public final class Syntax {
                 .lines()
                 .findFirst()
                 .orElse("syntax error")
-                .replaceAll(" \\([\\w ]+ at \\[Source: .*|, from `Stream[\\w.()]+`", ""));
+                .replaceAll(
+                        " \\([\\w ]+ at \\[Source: .*|, from `Stream[\\w.()]+`|: enable `.*| \\(not recognized as one since .*",
+                        ""));
     }
 
     /** The {@link #reason}, with its position. */

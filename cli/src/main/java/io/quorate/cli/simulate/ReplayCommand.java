@@ -67,20 +67,19 @@ public final class ReplayCommand implements Callable<Integer> {
         }
     }
 
-    /** Reads a line of limited length. BufferedReader.readLine has no limit. */
+    /** Reads the next line that is not blank, without what an editor may add to its end. BufferedReader.readLine has no limit. */
     private static Optional<String> line(BufferedReader recorded) throws IOException {
         StringBuilder line = new StringBuilder();
-        int next = recorded.read();
-        if (next < 0) {
-            return Optional.empty();
-        }
-        for (; next >= 0 && next != '\n'; next = recorded.read()) {
+        for (int next = recorded.read(); next >= 0; next = recorded.read()) {
+            if (next == '\n' && !line.toString().isBlank()) {
+                break;
+            }
             if (line.length() == MAX_LINE) {
                 throw new IOException("a line is longer than " + MAX_LINE + " characters");
             }
             line.append((char) next);
         }
-        return Optional.of(line.toString());
+        return Optional.of(line.toString().strip()).filter(text -> !text.isEmpty());
     }
 
     private OperatorException unreadable(IOException e) {
@@ -140,7 +139,7 @@ public final class ReplayCommand implements Callable<Integer> {
                 terminal.print(count + "  " + line);
             }
             Optional<String> expected = next();
-            if (!expected.equals(Optional.of(line))) {
+            if (!expected.equals(Optional.of(line.strip()))) {
                 terminal.print("Event " + count + " differs:");
                 terminal.print("  recorded  " + expected.orElse("(end of trace)"));
                 terminal.print("  replayed  " + line);

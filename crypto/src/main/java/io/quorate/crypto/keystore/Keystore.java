@@ -280,7 +280,10 @@ public final class Keystore {
                     () -> new KeystoreException("the key file " + path + " is encrypted: give its passphrase"));
             return decrypt(file, encrypted, secret)
                     .orElseThrow(() -> new KeystoreException(
-                            "wrong passphrase for the key file " + path + ", or the file is corrupted"));
+                            "wrong passphrase for the key file " + path + ", or the file is corrupted"
+                                    + (secret.hasOuterSpace()
+                                            ? ": the passphrase begins or ends with a space, which counts"
+                                            : "")));
         }
         if (passphrase.isPresent()) {
             throw new KeystoreException("the key file " + path

@@ -67,6 +67,14 @@ public final class Passphrase implements AutoCloseable {
         }
     }
 
+    /** Whether it begins or ends with white space, which an editor does not show. */
+    synchronized boolean hasOuterSpace() {
+        try (Passphrase trimmed = trimmed()) {
+            char[] text = trimmed.characters;
+            return Character.isWhitespace(text[0]) || Character.isWhitespace(text[text.length - 1]);
+        }
+    }
+
     /** The key that scrypt derives from this passphrase. The caller wipes the array. */
     synchronized byte[] key(byte[] salt, ScryptCost cost) {
         Derivation derivation = new Derivation(HexFormat.of().formatHex(salt), cost);

@@ -29,7 +29,8 @@ public final class TokenFile {
         String token = new String(content, StandardCharsets.US_ASCII)
                 .lines()
                 .findFirst()
-                .orElse("");
+                .orElse("")
+                .strip();
         if (token.length() < MIN_CHARACTERS || !token.matches("[\\x21-\\x7e]+")) {
             throw OperatorException.failure("token file " + file + " has no token in its first line: " + MIN_CHARACTERS
                     + " or more printable characters, no spaces");

@@ -39,6 +39,7 @@ class TokenFileTest {
     void theFirstLineIsTheToken() throws IOException {
         assertThat(TokenFile.read(write("0123456789abcdef\nand a remark\n", "rw-------")))
                 .isEqualTo("0123456789abcdef");
+        assertThat(TokenFile.read(write(" 0123456789abcdef \r\n", "rw-------"))).isEqualTo("0123456789abcdef");
     }
 
     @Test

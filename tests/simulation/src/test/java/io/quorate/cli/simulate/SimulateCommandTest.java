@@ -411,6 +411,9 @@ class SimulateCommandTest {
         assertThat(stopped.out()).contains("\n12  ").doesNotContain("\n13  ");
 
         List<String> lines = new ArrayList<>(Files.readAllLines(trace));
+        Files.writeString(trace, String.join(" \r\n", lines) + "\r\n\r\n");
+        assertThat(run("replay", trace.toString())).isEqualTo(same);
+
         lines.set(20, lines.get(20) + " indeed");
         Files.write(trace, lines);
         CommandResult other = run("replay", trace.toString());

@@ -37,9 +37,11 @@ final class BallotValue {
         if (value.isPresent() && file.isPresent()) {
             throw OperatorException.usage("--value and --value-file are mutually exclusive");
         }
+        // A space that nobody sees would make another value, and a commitment is final.
         return value.or(() -> file.map(name -> FileErrors.firstLine(
-                        "cannot read the value from " + name,
-                        () -> terminal.read(name, 2 * QuorumCalls.MAX_VOTE_BYTES))))
+                                "cannot read the value from " + name,
+                                () -> terminal.read(name, 2 * QuorumCalls.MAX_VOTE_BYTES))
+                        .strip()))
                 .orElseGet(() -> ask(terminal));
     }
 
@@ -53,6 +55,6 @@ final class BallotValue {
                 .map(String::new)
                 .orElseThrow(() -> OperatorException.usage("no value was given"));
         SystemText.check("the input", typed);
-        return typed;
+        return typed.strip();
     }
 }

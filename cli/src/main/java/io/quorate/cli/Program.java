@@ -10,27 +10,25 @@ import io.quorate.cli.node.NodeCommand;
 import io.quorate.cli.node.NodeRunner;
 import io.quorate.cli.profiles.SavedSettings;
 import io.quorate.cli.terminal.Columns;
-import io.quorate.cli.terminal.DataStreams;
 import io.quorate.cli.terminal.SystemText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.KeystoreException;
 import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.crypto.provider.CorrettoProvider;
 import io.quorate.node.config.LogConfig;
+import io.quorate.node.config.UserPath;
 import io.quorate.node.daemon.Daemon;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.port.StorageException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine;
-import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Runs a command, and reports every failure as one line and an exit status. */
 public final class Program {
@@ -113,11 +111,11 @@ public final class Program {
         return status;
     }
 
-    /** A {@code PrintStream} hides its errors, so a command would otherwise succeed although its result is lost. */
+    /** Help and raw data are written past {@link Terminal#print}. */
     private static int executeAndCheckOutput(List<String> words, Command.Context context) {
         int status = execute(words, context);
         if (status == 0) {
-            new DataStreams(context.terminal()).requireWritten();
+            context.terminal().requireWritten();
         }
         return status;
     }
@@ -135,7 +133,8 @@ public final class Program {
         line.setParameterExceptionHandler((e, arguments) -> failed(
                 e.getCause() instanceof OperatorException cause
                         ? cause
-                        : OperatorException.usage(problem(e, List.of(arguments))),
+                        : OperatorException.usage(
+                                new UsageProblem(e, List.of(arguments), named ? List.of() : names(context)).text()),
                 "",
                 logFormat(e.getCommandLine()),
                 words,
@@ -157,11 +156,13 @@ public final class Program {
         return line.getCommand() instanceof LogFormatSource command ? command.logFormat() : LogConfig.Format.TEXT;
     }
 
+    private static List<String> names(Command.Context context) {
+        return Command.all(context).stream().map(CommandEntry::name).toList();
+    }
+
     private static OperatorException unknownCommand(String word, Command.Context context) {
-        List<String> names =
-                Command.all(context).stream().map(CommandEntry::name).toList();
         return OperatorException.usage(
-                "unknown command \"" + word + "\"; " + Nearest.hint(word, names) + " (see quorate --help)");
+                "unknown command \"" + word + "\"; " + Nearest.hint(word, names(context)) + " (see quorate --help)");
     }
 
     static CommandLine commandLine(CommandEntry command, Command.Context context) {
@@ -175,6 +176,7 @@ public final class Program {
         CommandLine line = new CommandLine(object instanceof NodeCommand node ? node.specification() : object);
         saved.install(line);
         addCommonOptions(line);
+        line.registerConverter(Path.class, text -> UserPath.of(text, Path.of(""), terminal.environment()));
         // Otherwise picocli would replace an argument that starts with @ by the content of a file.
         line.setExpandAtFiles(false);
         // Otherwise picocli would read a name such as -hotfix as -h and further options.
@@ -225,7 +227,10 @@ public final class Program {
         boolean version = first.equals("-V") || first.equals("--version");
         if (words.size() > (version ? 1 : 2)) {
             throw OperatorException.usage(
-                    first + (version ? " takes no arguments" : " takes only the name of a command"));
+                    version
+                            ? first + " takes no arguments"
+                            : first + " takes only the name of a command: write quorate "
+                                    + String.join(" ", words.subList(1, words.size())) + " --help");
         }
         if (version) {
             terminal.print("quorate " + BuildInfo.CURRENT);
@@ -265,61 +270,6 @@ public final class Program {
         return 0;
     }
 
-    /** Describes the problem in one line that names the option and the fix. */
-    private static String problem(ParameterException e, List<String> arguments) {
-        CommandLine line = e.getCommandLine();
-        String name = line.getCommandName();
-        for (CommandLine parent = line.getParent(); parent != null; parent = parent.getParent()) {
-            name = parent.getCommandName() + " " + name;
-        }
-        name = name.replaceFirst("^quorate ", "");
-        String see = " (see quorate " + name + " --help)";
-        if (e instanceof UnmatchedArgumentException unmatched
-                && !unmatched.getUnmatched().isEmpty()) {
-            String word = unmatched.getUnmatched().get(0);
-            if (word.startsWith("-")) {
-                return name + ": " + unknownOption(word, options(line)) + see;
-            }
-            List<String> subcommands = List.copyOf(line.getSubcommands().keySet());
-            return name + ": "
-                    + (subcommands.isEmpty()
-                            ? "unexpected argument \"" + word + "\""
-                            : "unknown subcommand \"" + word + "\"; " + Nearest.hint(word, subcommands))
-                    + see;
-        }
-        if (e instanceof MissingParameterException) {
-            // Picocli reports a missing option before an unknown one, which may be the same option misspelt.
-            Optional<String> unknown = arguments.stream()
-                    .filter(argument -> argument.startsWith("--") && !argument.equals("--"))
-                    .filter(argument -> !line.getCommandSpec().optionsMap().containsKey(argument.split("=", 2)[0]))
-                    .findFirst();
-            if (unknown.isPresent()) {
-                return name + ": " + unknownOption(unknown.get(), options(line)) + see;
-            }
-        }
-        return name + ": " + lowerFirst(oneLine(String.valueOf(e.getMessage()))) + see;
-    }
-
-    private static List<String> options(CommandLine line) {
-        return line.getCommandSpec().options().stream()
-                .filter(option -> !option.hidden())
-                .flatMap(option -> Stream.of(option.names()))
-                .filter(option -> option.startsWith("--"))
-                .toList();
-    }
-
-    private static String unknownOption(String word, List<String> options) {
-        String bare = word.split("=", 2)[0];
-        if (bare.equals("--dev") && options.containsAll(List.of("--chain", "--tmp"))) {
-            // Users of Substrate type this, and the nearest option would be --dave.
-            return "unknown option --dev; for a development chain with one validator, use --chain dev --tmp";
-        }
-        return "unknown option " + bare
-                + Nearest.to(bare, options)
-                        .map(near -> "; did you mean " + near + "?")
-                        .orElse("");
-    }
-
     /**
      * Makes a text of any origin, even from a malicious node, safe to print: one line, limited length, no control
      * characters, and no password of a URL that was typed in the wrong place.
@@ -328,9 +278,5 @@ public final class Program {
         String line =
                 PrintableText.of(text.strip().replaceAll("\\s*\\R\\s*", " ")).replaceAll("://\\S{1,1000}@", "://");
         return line.length() <= MAX_MESSAGE ? line : line.substring(0, MAX_MESSAGE) + "...";
-    }
-
-    private static String lowerFirst(String text) {
-        return text.isEmpty() ? text : Character.toLowerCase(text.charAt(0)) + text.substring(1);
     }
 }

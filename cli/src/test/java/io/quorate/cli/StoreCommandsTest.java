@@ -69,6 +69,16 @@ class StoreCommandsTest extends ProductionChainCommands {
     }
 
     @Test
+    void aClosedOutputEndsACommandThatWouldNeverEnd() throws IOException {
+        pipe("kv put watched 1", NOTHING);
+        OutputStream closed = OutputStream.nullOutputStream();
+        closed.close();
+
+        assertThat(run("status --watch", NOTHING, closed, false)).isOne();
+        assertThat(run("kv watch watched --from 1", NOTHING, closed, false)).isOne();
+    }
+
+    @Test
     void conditionsHoldWhoeverSigns() {
         output("instance register locker --prefix lock KEY");
         for (String signer : List.of("", " KEY CHAIN")) {

@@ -11,12 +11,12 @@ import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Draft;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.types.Receipt;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -181,7 +181,7 @@ public final class GateCommand implements Callable<Integer> {
     /** Saves the receipt that shows the outcome, if the user wants it. */
     public void write(Receipt receipt) {
         file.ifPresent(path -> {
-            FileErrors.explain("cannot write " + path, () -> Files.write(path, StoredForms.encode(receipt)));
+            FileErrors.explain("cannot write " + path, () -> Draft.replace(path, StoredForms.encode(receipt)));
             progress("wrote " + path + " as of block " + receipt.proven().height());
         });
     }

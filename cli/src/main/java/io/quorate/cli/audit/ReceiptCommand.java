@@ -8,6 +8,7 @@ import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.NodeOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DataStreams;
+import io.quorate.cli.terminal.Draft;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.About;
 import io.quorate.client.QuorateClient;
@@ -23,7 +24,6 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -212,7 +212,7 @@ public final class ReceiptCommand implements Callable<Integer> {
             return 0;
         }
         Path file = out.get();
-        FileErrors.explain("cannot write " + file, () -> Files.write(file, bytes));
+        FileErrors.explain("cannot write " + file, () -> Draft.replace(file, bytes));
         if (receipt.claim() instanceof Receipt.Unexecuted unexecuted) {
             terminal.print("no transaction with this id and expiry "
                     + Instant.ofEpochMilli(unexecuted.expiry().millis()) + " was executed");

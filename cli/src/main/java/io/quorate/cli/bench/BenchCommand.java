@@ -5,6 +5,7 @@ import io.quorate.cli.bench.BenchOptions.Pace;
 import io.quorate.cli.options.KeyFiles;
 import io.quorate.cli.rpc.CredentialOptions;
 import io.quorate.cli.rpc.Credentials;
+import io.quorate.cli.terminal.Draft;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcConnection;
 import io.quorate.crypto.signature.Signer;
@@ -319,7 +320,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     private static void write(Path path, String json) {
         try {
-            Files.writeString(path, json + System.lineSeparator(), StandardCharsets.UTF_8);
+            Draft.replace(path, (json + System.lineSeparator()).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw OperatorException.failure("--out: cannot write " + path + ": " + e.getMessage(), e);
         }

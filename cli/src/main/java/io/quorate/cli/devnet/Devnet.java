@@ -6,6 +6,7 @@ import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.NewModuleOptions;
 import io.quorate.cli.options.SchemeOption;
 import io.quorate.cli.terminal.Columns;
+import io.quorate.cli.terminal.Draft;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyEntry;
@@ -210,7 +211,7 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
                     directory + " contains a chain with different validators, modules or settings: choose another"
                             + " --base-path");
         }
-        FileErrors.explain("cannot write " + file, () -> Files.write(file, bytes));
+        FileErrors.explain("cannot write " + file, () -> Draft.replace(file, bytes));
 
         return file.toString();
     }
@@ -256,7 +257,9 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
         if (delete) {
             delete();
         }
-        terminal.print("All validators have stopped" + (delete ? "." : "; data and logs are in " + directory + "."));
+        // Ctrl-C also ends the reader of a pipe, which is no failure.
+        terminal.out()
+                .println("All validators have stopped" + (delete ? "." : "; data and logs are in " + directory + "."));
     }
 
     private static void stop(List<DevnetProcess> processes) {

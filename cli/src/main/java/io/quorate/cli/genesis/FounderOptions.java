@@ -6,10 +6,10 @@ import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.cli.options.MemberFileOption;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.node.config.UserPath;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.VotingPower;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,7 +38,7 @@ public final class FounderOptions {
     private static Genesis.Member founder(String text, SignatureScheme votes) {
         Matcher staked = WITH_STAKE.matcher(text);
         boolean hasStake = staked.matches();
-        MemberFile file = MemberFileOption.read(Path.of(hasStake ? staked.group(1) : text));
+        MemberFile file = MemberFileOption.read(UserPath.of(hasStake ? staked.group(1) : text));
         try {
             MemberFiles.check(file, new KeySchemes(votes, SignatureSchemes.ed25519()));
         } catch (IllegalArgumentException e) {

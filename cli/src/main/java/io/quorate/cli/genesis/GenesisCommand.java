@@ -7,6 +7,7 @@ import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.cli.options.Force;
 import io.quorate.cli.options.MemberFileOption;
+import io.quorate.cli.terminal.Draft;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureScheme;
@@ -20,9 +21,7 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -88,8 +87,7 @@ public record GenesisCommand(Terminal terminal) {
             terminal.out().print(new String(bytes, StandardCharsets.UTF_8));
             return 0;
         }
-        FileErrors.explain(
-                "cannot write " + out.get(), () -> Files.write(out.get(), bytes, StandardOpenOption.CREATE_NEW));
+        FileErrors.explain("cannot write " + out.get(), () -> Draft.create(out.get(), bytes));
         terminal.print("wrote " + out.get() + ": chain " + name + " with " + members.size()
                 + (members.size() == 1 ? " validator" : " validators") + ", id " + chain);
         if (development.isEmpty()) {

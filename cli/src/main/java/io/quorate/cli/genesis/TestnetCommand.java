@@ -6,10 +6,12 @@ import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.cli.genesis.EndpointOptions.Endpoint;
 import io.quorate.cli.options.Force;
 import io.quorate.cli.options.KeystorePassphrase;
+import io.quorate.cli.terminal.Draft;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.keystore.Keystore;
+import io.quorate.crypto.keystore.PrivateFile;
 import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.node.config.GenesisFile;
@@ -108,13 +110,10 @@ public final class TestnetCommand implements Callable<Integer> {
         chain.modules().check(bytes, "testnet");
         force.accept(ShortEpochs.harmOf(genesis), terminal);
         try {
-            directory(output);
-            for (Machine machine : machines) {
-                write(machine, bytes, machines);
-            }
-            writeFile(output.resolve("genesis.json"), bytes);
-            if (endpoints.inContainers()) {
-                writeContainers(machines);
+            PrivateFile.createDirectories(output.toAbsolutePath().resolveSibling(""));
+            try (Draft draft = Draft.ofNew(output)) {
+                write(directory(draft.path()), bytes, machines);
+                draft.publish();
             }
         } catch (IOException e) {
             throw OperatorException.failure("cannot write to " + output + ": " + FileErrors.reason(e), e);
@@ -163,18 +162,28 @@ public final class TestnetCommand implements Callable<Integer> {
         return KeyEntry.generate(purpose, scheme, random);
     }
 
-    private void write(Machine machine, byte[] genesisFile, List<Machine> machines) throws IOException {
-        Path home = directory(output.resolve(machine.name()));
+    private void write(Path root, byte[] genesisFile, List<Machine> machines) throws IOException {
+        for (Machine machine : machines) {
+            write(root, machine, genesisFile, machines);
+        }
+        writeFile(root.resolve("genesis.json"), genesisFile);
+        if (endpoints.inContainers()) {
+            writeContainers(root, machines);
+        }
+    }
+
+    private void write(Path root, Machine machine, byte[] genesisFile, List<Machine> machines) throws IOException {
+        Path home = directory(root.resolve(machine.name()));
         store(machine.keys().all(), NodeKeys.directory(directory(home.resolve("data"))), home.resolve("passphrase"));
         writeFile(home.resolve(NodeSettings.GENESIS), genesisFile);
         writeFile(
                 home.resolve(NodeSettings.FILE),
                 settings(machine, machines, chain.modules().copyTo(home)));
 
-        Path owner = directory(output.resolve("owners").resolve(machine.name()));
+        Path owner = directory(root.resolve("owners").resolve(machine.name()));
         store(List.of(machine.owner()), owner, owner.resolve("passphrase"));
         writeFile(
-                directory(output.resolve("members")).resolve(machine.name() + ".json"),
+                directory(root.resolve("members")).resolve(machine.name() + ".json"),
                 MemberFileFormat.write(machine.file()));
     }
 
@@ -206,13 +215,13 @@ public final class TestnetCommand implements Callable<Integer> {
         return settings.bytes();
     }
 
-    private void writeContainers(List<Machine> machines) throws IOException {
+    private void writeContainers(Path root, List<Machine> machines) throws IOException {
         // Only the current user can read the directories, so the containers run as that user.
-        String user = Files.getAttribute(output, "unix:uid") + ":" + Files.getAttribute(output, "unix:gid");
+        String user = Files.getAttribute(root, "unix:uid") + ":" + Files.getAttribute(root, "unix:gid");
         TestnetContainers containers =
                 new TestnetContainers(machines.stream().map(Machine::endpoint).toList());
-        writeFile(output.resolve("compose.yaml"), containers.compose(user).getBytes(StandardCharsets.UTF_8));
-        writeFile(output.resolve("targets.yml"), containers.targets().getBytes(StandardCharsets.UTF_8));
+        writeFile(root.resolve("compose.yaml"), containers.compose(user).getBytes(StandardCharsets.UTF_8));
+        writeFile(root.resolve("targets.yml"), containers.targets().getBytes(StandardCharsets.UTF_8));
     }
 
     private static Path directory(Path path) throws IOException {

@@ -4,6 +4,7 @@ import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.ChainOption;
 import io.quorate.cli.options.Force;
 import io.quorate.cli.options.Rounds;
+import io.quorate.cli.terminal.Draft;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.keystore.KeyDescription;
@@ -28,9 +29,9 @@ import io.quorate.storage.BasePath;
 import io.quorate.storage.journal.FileSigningJournal;
 import io.quorate.storage.journal.JournalLimits;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -139,7 +140,7 @@ record ProtectionCommand(Terminal terminal) {
         options.requireJournal();
         ProtectionFile history = options.history();
         String json = history.toJson().toPrettyString() + "\n";
-        FileErrors.explain("cannot write " + file, () -> Files.writeString(file, json, StandardOpenOption.CREATE_NEW));
+        FileErrors.explain("cannot write " + file, () -> Draft.create(file, json.getBytes(StandardCharsets.UTF_8)));
         terminal.print("exported the signing history up to round " + history.highest() + " to " + file
                 + ": do not start this node again; if you do, stop it and export again");
         return 0;

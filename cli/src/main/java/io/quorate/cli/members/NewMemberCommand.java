@@ -16,6 +16,7 @@ import io.quorate.cli.options.KeystorePassphrase;
 import io.quorate.cli.options.MemberFileOption;
 import io.quorate.cli.options.SchemeOption;
 import io.quorate.cli.terminal.Columns;
+import io.quorate.cli.terminal.Draft;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyEntry;
@@ -31,7 +32,6 @@ import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -312,7 +312,7 @@ public final class NewMemberCommand implements Callable<Integer> {
     static void write(Path file, byte[] content) {
         FileErrors.explain("cannot write " + file, () -> {
             Files.createDirectories(absolute(file).resolveSibling(""));
-            return Files.write(file, content, StandardOpenOption.CREATE_NEW);
+            return Draft.create(file, content);
         });
     }
 

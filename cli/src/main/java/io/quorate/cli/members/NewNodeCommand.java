@@ -5,6 +5,7 @@ import io.quorate.cli.genesis.NodeKeySet;
 import io.quorate.cli.genesis.NodeSettings;
 import io.quorate.cli.options.JsonFiles;
 import io.quorate.cli.options.KeystorePassphrase;
+import io.quorate.cli.terminal.Draft;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.ScryptCost;
@@ -131,13 +132,17 @@ final class NewNodeCommand implements Callable<Integer> {
         if (!FileErrors.exists(file)) {
             PassphraseSource.generate(file);
         }
-        try (KeystorePassphrase passphrase = KeystorePassphrase.obtain(false, Optional.of(file), terminal, true)) {
-            Keystore keystore = Keystore.open(NodeKeys.directory(directory.resolve(BASE_PATH)), keyCost);
-            return NodeKeySet.of(
+        Path base = directory.resolve(BASE_PATH);
+        try (KeystorePassphrase passphrase = KeystorePassphrase.obtain(false, Optional.of(file), terminal, true);
+                Draft draft = FileErrors.explain("cannot write " + base, () -> Draft.ofNew(base))) {
+            Keystore keystore = Keystore.open(NodeKeys.directory(draft.path()), keyCost);
+            NodeKeySet keys = NodeKeySet.of(
                     votes,
                     false,
                     (purpose, scheme) ->
                             keystore.loadOrGenerate(purpose.id(), purpose, scheme, passphrase.passphrase()));
+            FileErrors.explain("cannot write " + base, draft::publish);
+            return keys;
         }
     }
 }

@@ -1,12 +1,12 @@
 package io.quorate.cli.options;
 
 import io.quorate.api.json.Json;
+import io.quorate.cli.terminal.Draft;
 import io.quorate.crypto.file.TextFile;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /** Reads and writes the small public files that travel between hosts. */
 public final class JsonFiles {
@@ -27,6 +27,6 @@ public final class JsonFiles {
         }
         FileErrors.explain(
                 "cannot write " + file,
-                () -> Files.writeString(file, Json.of(content).toPrettyString() + "\n", StandardOpenOption.CREATE_NEW));
+                () -> Draft.create(file, (Json.of(content).toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8)));
     }
 }

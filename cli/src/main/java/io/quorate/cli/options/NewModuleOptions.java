@@ -12,16 +12,17 @@ import io.quorate.api.text.Nearest;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
+import io.quorate.cli.terminal.Draft;
 import io.quorate.crypto.file.TextFile;
 import io.quorate.modules.ModuleCatalogue;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.GenesisFile;
+import io.quorate.node.config.UserPath;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -125,7 +126,7 @@ public final class NewModuleOptions {
         for (ModuleJar jar : jars()) {
             String name = "module-" + jar.hash().toHex().substring(0, 16) + ".jar";
             FileErrors.explain(
-                    "cannot write to " + directory, () -> Files.write(directory.resolve(name), jar.toBytes()));
+                    "cannot write to " + directory, () -> Draft.replace(directory.resolve(name), jar.toBytes()));
             names.add(name);
         }
         return names;
@@ -154,7 +155,7 @@ public final class NewModuleOptions {
         byte[] json = text.startsWith("@")
                 ? FileErrors.explain(
                         "cannot read " + text.substring(1),
-                        () -> TextFile.read(Path.of(text.substring(1)), MAX_SETTINGS_BYTES))
+                        () -> TextFile.read(UserPath.of(text.substring(1)), MAX_SETTINGS_BYTES))
                 : text.getBytes(StandardCharsets.UTF_8);
         return Encoding.embed(OperatorException.check(
                 "--module-settings " + schema.name() + ": ", () -> parser.apply(Json.read(json))));

@@ -8,12 +8,12 @@ import io.quorate.api.text.Nearest;
 import io.quorate.api.text.Syntax;
 import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.keystore.PrivateFile;
+import io.quorate.node.config.UserPath;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +35,7 @@ final class ProfileFile {
     private static final int MAX_BYTES = 1024 * 1024;
 
     private final Path path;
-    private final Optional<Path> home;
+    private final Map<String, String> environment;
     private final List<ClientSetting> known;
 
     /** With the values as they are written, so that saving keeps relative paths. */
@@ -43,9 +43,9 @@ final class ProfileFile {
 
     private Optional<String> defaultName = Optional.empty();
 
-    private ProfileFile(Path path, Optional<Path> home, List<ClientSetting> known) {
+    private ProfileFile(Path path, Map<String, String> environment, List<ClientSetting> known) {
         this.path = path;
-        this.home = home;
+        this.environment = environment;
         this.known = known;
     }
 
@@ -55,7 +55,7 @@ final class ProfileFile {
     static Optional<Path> locate(Map<String, String> environment) {
         String named = environment.getOrDefault(VARIABLE, "");
         if (!named.isEmpty()) {
-            return Optional.of(Path.of(named).toAbsolutePath());
+            return Optional.of(UserPath.of(named, Path.of(""), environment).toAbsolutePath());
         }
         return directory(environment, "XDG_CONFIG_HOME")
                 .or(() -> directory(environment, "HOME").map(home -> home.resolve(".config")))
@@ -74,7 +74,7 @@ final class ProfileFile {
     static ProfileFile read(Map<String, String> environment, List<ClientSetting> known) {
         Path path = locate(environment)
                 .orElseThrow(() -> OperatorException.usage("there is no file of profiles: set HOME or " + VARIABLE));
-        ProfileFile file = new ProfileFile(path, directory(environment, "HOME"), known);
+        ProfileFile file = new ProfileFile(path, environment, known);
         if (FileErrors.exists(path)) {
             file.parse();
         }
@@ -174,17 +174,11 @@ final class ProfileFile {
                         + (profiles.isEmpty() ? "create it with quorate profile set" : Nearest.hint(name, names()))));
         for (Map.Entry<ClientSetting, String> entry : settings.values().entrySet()) {
             if (entry.getKey().isPath(entry.getValue())) {
-                settings =
-                        settings.with(entry.getKey(), resolve(entry.getValue()).toString());
+                Path file = UserPath.of(entry.getValue(), path.resolveSibling(""), environment);
+                settings = settings.with(entry.getKey(), file.toString());
             }
         }
         return settings;
-    }
-
-    private Path resolve(String file) {
-        return file.startsWith("~/") && home.isPresent()
-                ? home.get().resolve(file.substring(2))
-                : path.resolveSibling(file);
     }
 
     /** @throws OperatorException if the name is not valid, or the settings name two keys */
@@ -213,14 +207,9 @@ final class ProfileFile {
     void save() {
         FileErrors.explain("cannot write " + path, () -> {
             Path target = FileErrors.exists(path) ? path.toRealPath() : path;
-            Path directory = target.resolveSibling(".");
-            PrivateFile.createDirectories(directory.normalize());
-            Path temporary = Files.createTempFile(directory, ".tmp-", "");
-            try {
-                return Files.move(Files.writeString(temporary, toml()), target, StandardCopyOption.ATOMIC_MOVE);
-            } finally {
-                Files.deleteIfExists(temporary);
-            }
+            PrivateFile.createDirectories(target.resolveSibling(".").normalize());
+            PrivateFile.replace(target, toml().getBytes(StandardCharsets.UTF_8));
+            return target;
         });
     }
 

@@ -3,6 +3,7 @@ package io.quorate.cli.profiles;
 import io.quorate.api.text.Nearest;
 import io.quorate.cli.rpc.Credentials;
 import io.quorate.node.config.Chains;
+import io.quorate.node.config.UserPath;
 import io.quorate.node.errors.OperatorException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,8 +57,8 @@ final class ProfileOptions {
             }
         }
         Credentials credentials = Credentials.of(
-                given.get(ClientSetting.RPC_TOKEN_FILE).map(Path::of),
-                given.get(ClientSetting.RPC_CA_FILE).map(Path::of),
+                given.get(ClientSetting.RPC_TOKEN_FILE).map(UserPath::of),
+                given.get(ClientSetting.RPC_CA_FILE).map(UserPath::of),
                 Map.of());
         var unused = credentials.at(given.urls());
         given.get(ClientSetting.CHAIN).ifPresent(Chains::load);
@@ -73,9 +74,10 @@ final class ProfileOptions {
         if (!setting.isPath(value)) {
             return value;
         }
-        if (!Files.isRegularFile(Path.of(value))) {
+        Path file = UserPath.of(value);
+        if (!Files.isRegularFile(file)) {
             throw OperatorException.usage(setting.option() + " " + value + ": no such file");
         }
-        return Path.of(value).toAbsolutePath().toString();
+        return file.toAbsolutePath().toString();
     }
 }

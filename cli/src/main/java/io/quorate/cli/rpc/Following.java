@@ -18,13 +18,13 @@ public final class Following {
         void run() throws RpcErrorException, IOException, InterruptedException;
     }
 
-    /** Returns only once nobody reads the output. */
+    /** Fails once nobody reads the output, and never returns. */
     public static void run(RpcClient client, Terminal terminal, Poll poll) throws InterruptedException {
         run(client, terminal, INTERVAL, () -> false, poll);
     }
 
     /**
-     * Returns once it is done, or nobody reads the output.
+     * Returns once it is done, and fails once nobody reads the output.
      *
      * @param pause the time between polls while they succeed
      */
@@ -32,7 +32,8 @@ public final class Following {
             throws InterruptedException {
         client.connection().stayOnChain();
         String previous = "";
-        while (!done.getAsBoolean() && !terminal.out().checkError()) {
+        while (!done.getAsBoolean()) {
+            terminal.requireReader();
             Thread.sleep((previous.isEmpty() ? pause : INTERVAL).toMillis());
             String problem = "";
             try {

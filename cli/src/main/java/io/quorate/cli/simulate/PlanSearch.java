@@ -3,10 +3,12 @@ package io.quorate.cli.simulate;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
+import io.quorate.cli.terminal.Draft;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.simulator.fleet.AttackSearch;
 import io.quorate.simulator.fleet.Harm;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,7 +78,7 @@ final class PlanSearch {
             Path file = directory.resolve("seed-" + find.seed() + ".plan");
             FileErrors.explain(
                     "cannot write to " + file,
-                    () -> Files.writeString(file, find.plan().toString()));
+                    () -> Draft.replace(file, find.plan().toString().getBytes(StandardCharsets.UTF_8)));
             terminal.err().println("To repeat it: quorate simulate --plan " + file + " --seed " + find.seed());
         });
     }

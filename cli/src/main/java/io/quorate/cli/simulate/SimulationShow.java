@@ -1,5 +1,6 @@
 package io.quorate.cli.simulate;
 
+import io.quorate.cli.terminal.Draft;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.simulator.Simulation;
@@ -16,7 +17,7 @@ import io.quorate.simulator.report.RunNarration;
 import io.quorate.simulator.report.ScenarioText;
 import io.quorate.simulator.report.SpaceTimeDiagram;
 import io.quorate.simulator.scenario.Scenario;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,9 +51,7 @@ record SimulationShow(
         if (trace.isEmpty()) {
             return run(html, List.of());
         }
-        try (TraceFile file = new TraceFile(trace.get(), options)) {
-            return run(html, List.of(file.observer()));
-        }
+        return TraceFile.write(trace.get(), options, observer -> run(html, List.of(observer)));
     }
 
     private int run(Optional<Path> html, List<RunObserver> others) {
@@ -86,7 +85,8 @@ record SimulationShow(
         narrator.finish();
         runNarration.finish();
         diagram.ifPresent(drawn -> FileErrors.explain(
-                "cannot write to " + html.orElseThrow(), () -> Files.writeString(html.orElseThrow(), drawn.html())));
+                "cannot write to " + html.orElseThrow(),
+                () -> Draft.replace(html.orElseThrow(), drawn.html().getBytes(StandardCharsets.UTF_8))));
         if (style.json()) {
             terminal.print(SimulationJson.report(scenario, summaries, runResult, narrator.suspects())
                     .toPrettyString());

@@ -140,8 +140,8 @@ final class Soak {
     private void writeTrace(Path directory, long seed, List<String> replayOptions) {
         Path path = directory.resolve("seed-" + seed + ".trace");
         traces.put(seed, path);
-        try (TraceFile file = new TraceFile(path, replayOptions)) {
-            rerun(scenario(seed), file.observer());
+        try {
+            var unused = TraceFile.write(path, replayOptions, observer -> rerun(scenario(seed), observer));
         } catch (OperatorException e) {
             terminal.err().println("no trace: " + e.getMessage());
             return;
@@ -149,11 +149,12 @@ final class Soak {
         terminal.err().println("trace: " + path);
     }
 
-    private void rerun(Scenario scenario, RunObserver runObserver) {
+    private Optional<RunResult> rerun(Scenario scenario, RunObserver runObserver) {
         try {
-            var unused = run.apply(scenario, runObserver);
+            return Optional.of(run.apply(scenario, runObserver));
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError expected) {
             // The failure is already reported. The trace ends where the run failed.
+            return Optional.empty();
         }
     }
 

@@ -67,6 +67,7 @@ public final class LiveStatus {
                 lines.forEach(line -> terminal.show(time + line));
             }
             TimeUnit.SECONDS.sleep(1);
+            terminal.requireReader();
         }
     }
 

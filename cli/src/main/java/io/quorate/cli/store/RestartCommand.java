@@ -13,6 +13,8 @@ import io.quorate.cli.options.Force;
 import io.quorate.cli.options.ModuleOption;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.terminal.Columns;
+import io.quorate.cli.terminal.Draft;
+import io.quorate.cli.terminal.Scratch;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.GenesisFile;
@@ -25,9 +27,7 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.journal.FileSigningJournal;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -113,10 +113,8 @@ public record RestartCommand(Terminal terminal) {
         List<Genesis.Member> members = new ArrayList<>(added.founders(Chains.votes(verifier.genesis())));
         // The scratch directory is created next to the output file, because the system's temporary directory may be
         // too small for the state.
-        Path scratch = FileErrors.explain(
-                "cannot write " + out,
-                () -> Files.createTempDirectory(out.toAbsolutePath().resolveSibling(""), "restarting-"));
-        try (ChainRestart restart = source.open(verifier, scratch)) {
+        try (Scratch scratch = FileErrors.explain("cannot write " + out, () -> Scratch.beside(out));
+                ChainRestart restart = source.open(verifier, scratch.path())) {
             List<Genesis.Member> old = restart.validators();
             kept.stream()
                     .flatMap(names -> Stream.of(names.split(",", -1)))
@@ -124,15 +122,13 @@ public record RestartCommand(Terminal terminal) {
             byte[] bytes = restart.plan(members, changes.applyTo(restart.parameters()));
             Genesis genesis = GenesisFile.parse(bytes, out.toString());
             force.accept(ShortEpochs.harmOf(genesis), terminal);
-            FileErrors.explain("cannot write " + out, () -> Files.write(out, bytes, StandardOpenOption.CREATE_NEW));
+            FileErrors.explain("cannot write " + out, () -> Draft.create(out, bytes));
             show(genesis, restart);
             showTrust(verifier);
             terminal.print("wrote " + out + ": compare the chain id with the other operators");
             return 0;
         } catch (StorageException e) {
             throw OperatorException.failure(String.valueOf(e.getMessage()), e);
-        } finally {
-            SnapshotCommand.delete(scratch);
         }
     }
 
@@ -192,14 +188,14 @@ public record RestartCommand(Terminal terminal) {
             }
             FileSigningJournal.verify(target, genesis.chain()); // the node would refuse that of the old chain
             Path scratch = target.root().resolve("restarting");
-            SnapshotCommand.delete(scratch);
+            Scratch.delete(scratch);
             try (ChainRestart restart = source.open(verifier, scratch)) {
                 restart.apply(source.modules.load(genesis), changes.applyTo(restart.parameters()), target);
                 show(genesis, restart);
             } catch (IOException e) {
                 throw OperatorException.failure("cannot write " + target.database() + ": " + FileErrors.reason(e), e);
             } finally {
-                SnapshotCommand.delete(scratch);
+                Scratch.delete(scratch);
             }
         }
     }

@@ -10,6 +10,8 @@ import io.quorate.cli.options.ModuleOption;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ExpectedChain;
+import io.quorate.cli.terminal.Draft;
+import io.quorate.cli.terminal.Scratch;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
@@ -26,15 +28,11 @@ import io.quorate.storage.journal.FileSigningJournal;
 import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.snapshot.Snapshots;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -162,18 +160,12 @@ public record SnapshotCommand(Terminal terminal) {
         }
     }
 
-    /** Leaves no incomplete file. */
     private static BlockHeader write(RocksBlockStore store, Genesis genesis, Optional<TrustedBlock> trusted, Path file)
             throws IOException {
-        boolean written = false;
-        try {
-            BlockHeader header = SnapshotFile.write(store, genesis, trusted, file);
-            written = true;
+        try (Draft draft = Draft.ofNew(file)) {
+            BlockHeader header = SnapshotFile.write(store, genesis, trusted, draft.path());
+            draft.publish();
             return header;
-        } finally {
-            if (!written) {
-                Files.deleteIfExists(file);
-            }
         }
     }
 
@@ -238,16 +230,12 @@ public record SnapshotCommand(Terminal terminal) {
                     Path file) {
         Genesis genesis = chain.genesis();
         SnapshotVerifier verifier = trust.verifier(genesis);
-        Path temporary =
-                FileErrors.explain("cannot create a temporary directory", () -> Files.createTempDirectory("quorate-"));
-        try {
-            BlockHeader header = restore(file, modules.load(verifier.genesis()), verifier, temporary);
+        try (Scratch temporary = Scratch.temporary()) {
+            BlockHeader header = restore(file, modules.load(verifier.genesis()), verifier, temporary.path());
             terminal.print("valid: the complete state of block " + header.height() + " (" + header.id() + ") of chain "
                     + genesis.name() + ", verified " + TrustedOption.from(verifier.start()));
             TrustedOption.note(verifier.start(), terminal);
             return 0;
-        } finally {
-            delete(temporary);
         }
     }
 
@@ -262,19 +250,6 @@ public record SnapshotCommand(Terminal terminal) {
             throw OperatorException.failure(String.valueOf(e.getMessage()), e);
         } catch (IllegalArgumentException e) {
             throw OperatorException.failure(file + " was rejected: " + e.getMessage(), e);
-        }
-    }
-
-    /** Deletes a directory with its content, if it exists. */
-    static void delete(Path directory) {
-        if (!FileErrors.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            files.sorted(Comparator.reverseOrder())
-                    .forEach(file -> file.toFile().delete());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

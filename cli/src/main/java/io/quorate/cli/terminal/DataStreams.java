@@ -4,10 +4,10 @@ import io.quorate.api.text.PrintableText;
 import io.quorate.api.text.Quoted;
 import io.quorate.api.text.Utf8Text;
 import io.quorate.crypto.file.SmallFile;
+import io.quorate.node.config.UserPath;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Bytes;
-import java.nio.file.Path;
 import java.util.Optional;
 
 /** Reads and writes the user's data, which may be any bytes. Only a terminal gets them escaped. */
@@ -30,7 +30,7 @@ public record DataStreams(Terminal terminal) {
                 name.equals(STANDARD_INPUT)
                         ? FileErrors.explain(
                                 "cannot read standard input", () -> SmallFile.read(terminal.in(), name, limit))
-                        : FileErrors.explain("cannot read " + name, () -> SmallFile.read(Path.of(name), limit)));
+                        : FileErrors.explain("cannot read " + name, () -> SmallFile.read(UserPath.of(name), limit)));
     }
 
     /**
@@ -44,14 +44,7 @@ public record DataStreams(Terminal terminal) {
         } else {
             terminal.out().writeBytes(data.toBytes());
         }
-        requireWritten();
-    }
-
-    /** Keeps a command from succeeding with incomplete output, since a {@code PrintStream} hides its errors. */
-    public void requireWritten() {
-        if (terminal.out().checkError()) {
-            throw OperatorException.failure("cannot write to standard output: it is closed, or its disk is full");
-        }
+        terminal.requireWritten();
     }
 
     /** Printable text as it is, other text as a JSON string, and anything else in hexadecimal after {@code 0x}. */

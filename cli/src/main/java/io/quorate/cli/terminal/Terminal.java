@@ -3,6 +3,9 @@ package io.quorate.cli.terminal;
 import io.quorate.api.text.PrintableText;
 import io.quorate.crypto.file.SmallFile;
 import io.quorate.crypto.file.TextFile;
+import io.quorate.node.config.UserPath;
+import io.quorate.node.daemon.OutputPipe;
+import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -23,9 +26,11 @@ import java.util.Map;
  */
 public record Terminal(
         InputStream in, PrintStream out, PrintStream err, Map<String, String> environment, boolean interactive) {
+    private static final PrintStream STANDARD_OUTPUT = utf8(System.out);
+
     /** The process's own streams, in UTF-8 whatever the locale. */
     public static Terminal system() {
-        return new Terminal(System.in, utf8(System.out), utf8(System.err), System.getenv(), isTerminal());
+        return new Terminal(System.in, STANDARD_OUTPUT, utf8(System.err), System.getenv(), isTerminal());
     }
 
     private static PrintStream utf8(PrintStream stream) {
@@ -45,7 +50,7 @@ public record Terminal(
     public byte[] read(String file, int limit) throws IOException {
         return file.equals("-")
                 ? TextFile.content(SmallFile.read(in, "standard input", limit), "standard input")
-                : TextFile.read(Path.of(file), limit);
+                : TextFile.read(UserPath.of(file), limit);
     }
 
     /** A view that prints to standard error, for what accompanies a result. */
@@ -53,8 +58,33 @@ public record Terminal(
         return new Terminal(in, err, err, environment, false);
     }
 
+    /** Prints a line. Like SIGPIPE, this ends a command whose output is lost; see {@link #requireWritten}. */
     public void print(String line) {
         out.println(line);
+        requireWritten();
+    }
+
+    /**
+     * A {@code PrintStream} hides its errors, so a command would go on, and succeed although its result is lost.
+     *
+     * @throws OperatorException if a write of a result has failed. Lost {@linkplain #messages messages} do not count
+     */
+    public void requireWritten() {
+        if (!out.equals(err) && out.checkError()) {
+            throw cannotWrite();
+        }
+    }
+
+    /** Like {@link #requireWritten}, for a command that waits for more to print, and may have nothing for hours. */
+    public void requireReader() {
+        requireWritten();
+        if (out.equals(STANDARD_OUTPUT) && OutputPipe.isAbandoned()) {
+            throw cannotWrite();
+        }
+    }
+
+    private static OperatorException cannotWrite() {
+        return OperatorException.failure("cannot write to standard output: it is closed, or its disk is full");
     }
 
     public void printf(String format, Object... values) {

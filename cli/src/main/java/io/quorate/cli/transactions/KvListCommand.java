@@ -94,7 +94,6 @@ final class KvListCommand implements Callable<Integer> {
         } else {
             page.entries().forEach(entry -> terminal.print(line(entry.key(), Optional.of(entry.valueHex()), terminal)));
         }
-        new DataStreams(terminal).requireWritten();
         return page;
     }
 

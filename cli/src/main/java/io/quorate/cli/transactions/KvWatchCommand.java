@@ -10,7 +10,6 @@ import io.quorate.api.text.Quoted;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.Following;
 import io.quorate.cli.rpc.RpcClient;
-import io.quorate.cli.terminal.DataStreams;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.errors.OperatorException;
@@ -69,7 +68,6 @@ final class KvWatchCommand implements Callable<Integer> {
         terminal.messages().show("watching " + Quoted.of(now.prefix()) + " from block " + first + ", not proven");
         ObjectNode position = Json.object().put("prefix", now.prefix()).put("fromHeight", first);
         Following.run(client, terminal, PAUSE, () -> left <= 0, () -> advance(client, position));
-        new DataStreams(terminal).requireWritten();
         return 0;
     }
 

@@ -137,14 +137,19 @@ public final class PrivateFile {
         }
     }
 
-    private static void publish(Path temporary, Path file) throws IOException {
+    /**
+     * Gives a complete file or directory a name that is not taken. The caller deletes what remains of the old name.
+     *
+     * @throws FileAlreadyExistsException if it is taken
+     */
+    public static void publish(Path temporary, Path file) throws IOException {
         try {
             // A rename would overwrite a file that another process has just created.
             Files.createLink(file, temporary);
         } catch (FileAlreadyExistsException e) {
             throw e;
         } catch (FileSystemException | UnsupportedOperationException e) {
-            // A file system without links, as on most memory sticks.
+            // A directory, or a file system without links, as on most memory sticks.
             Files.move(temporary, file);
         }
     }

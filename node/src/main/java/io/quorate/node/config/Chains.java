@@ -41,7 +41,7 @@ public final class Chains {
             throw OperatorException.usage("there is no chain \"" + nameOrFile + "\"; " + Nearest.hint(nameOrFile, NAMES)
                     + " (or give the path of a genesis file)");
         }
-        return GenesisFile.read(Path.of(nameOrFile));
+        return GenesisFile.read(UserPath.of(nameOrFile));
     }
 
     /** Returns the built-in chain with an id. It parses no chain whose id the program lists as another one. */

@@ -440,15 +440,11 @@ public record NodeConfig(
         if (settings.isGiven(Setting.PROMETHEUS_PORT)) {
             ports.add(Setting.PROMETHEUS_PORT); // otherwise the metrics server finds a free port itself
         }
-        for (int i = 0; i < ports.size(); i++) {
-            for (int j = i + 1; j < ports.size(); j++) {
-                int port = settings.get(ports.get(i));
-                if (port != 0 && port == settings.get(ports.get(j))) {
-                    problems.add("--" + ports.get(i).name() + " and --"
-                            + ports.get(j).name() + " are both " + port + ": give each a port of its own");
-                }
-            }
-        }
+        Ports.checkDistinct(
+                ports.stream()
+                        .map(port -> Map.entry("--" + port.name(), settings.get(port)))
+                        .toList(),
+                problems);
     }
 
     private static void checkAddresses(
@@ -515,7 +511,7 @@ public record NodeConfig(
     public static Path dataHome(Map<String, String> environment) {
         return Optional.ofNullable(environment.get("XDG_DATA_HOME"))
                 .filter(text -> !text.isEmpty())
-                .map(Path::of)
+                .map(text -> UserPath.of(text, Path.of(""), environment))
                 .or(() -> Optional.of(Path.of(System.getProperty("user.home"), ".local", "share"))
                         .filter(Path::isAbsolute))
                 .orElseThrow(() -> OperatorException.usage(

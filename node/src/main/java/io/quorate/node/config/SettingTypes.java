@@ -10,7 +10,6 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +29,8 @@ public final class SettingTypes {
     private static final String ARCHIVE = "archive";
 
     public static final ValueType<String> TEXT = new ValueType<>(SettingTypes::text, SettingTypes::quoted);
-    public static final ValueType<Path> PATH = new ValueType<>(SettingTypes::path, path -> quoted(path.toString()));
+    public static final ValueType<Path> PATH =
+            new ValueType<>(text -> Path.of(text(text)), path -> quoted(path.toString()));
     public static final ValueType<URI> PAGE_URL = new ValueType<>(SettingTypes::pageUrl, url -> quoted(url.toString()));
     static final ValueType<Integer> PORT = new ValueType<>(SettingTypes::port, String::valueOf);
     public static final ValueType<Integer> COUNT =
@@ -91,14 +91,6 @@ public final class SettingTypes {
             throw new IllegalArgumentException("is empty");
         }
         return text;
-    }
-
-    private static Path path(String text) {
-        try {
-            return Path.of(text(text));
-        } catch (InvalidPathException e) {
-            throw new IllegalArgumentException("is not a path", e);
-        }
     }
 
     private static URI pageUrl(String text) {

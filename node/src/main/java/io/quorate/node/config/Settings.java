@@ -74,7 +74,7 @@ public final class Settings {
     private static Optional<Path> file(Optional<Path> config, Map<String, String> environment) {
         return config.or(() -> Optional.ofNullable(environment.get(CONFIG_VARIABLE))
                 .filter(text -> !text.isEmpty())
-                .map(Path::of));
+                .map(text -> UserPath.of(text, Path.of(""), environment)));
     }
 
     private static List<SettingsLayer> layers(
@@ -82,9 +82,10 @@ public final class Settings {
         Optional<Path> file = file(config, environment);
         List<SettingsLayer> layers = new ArrayList<>();
         layers.add(SettingsLayer.defaults());
-        file.ifPresent(path -> layers.add(SettingsLayer.toml(path, config.isPresent() ? "--config" : CONFIG_VARIABLE)));
-        layers.add(SettingsLayer.environment(environment));
-        layers.add(SettingsLayer.options(options));
+        file.ifPresent(path -> layers.add(SettingsLayer.toml(path, config.isPresent() ? "--config" : CONFIG_VARIABLE)
+                .withPaths(path.resolveSibling(""), environment)));
+        layers.add(SettingsLayer.environment(environment).withPaths(Path.of(""), environment));
+        layers.add(SettingsLayer.options(options).withPaths(Path.of(""), environment));
         return layers;
     }
 

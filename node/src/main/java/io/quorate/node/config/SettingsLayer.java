@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -61,8 +62,7 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
     }
 
     /**
-     * The settings in a TOML file: plain keys, no sections. Paths are relative to the file, wherever the node is
-     * started.
+     * The settings in a TOML file: plain keys, no sections.
      *
      * @param namedBy the option or variable that named the file
      */
@@ -84,24 +84,42 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
                 problems.add(file + ": " + key + " is a list of values, which cannot hold lists or sections");
             } else if (value.isArray()) {
                 StringJoiner items = new StringJoiner(",");
-                value.forEach(item -> items.add(resolve(file, key, item.asText())));
+                value.forEach(item -> items.add(item.asText()));
                 entries.put(key, new Entry(items.toString(), file + ": " + key));
             } else {
-                String text = resolve(file, key, value.asText());
-                entries.put(key, new Entry(text, file + ": " + key));
+                entries.put(key, new Entry(value.asText(), file + ": " + key));
             }
         });
         return new SettingsLayer(entries, problems);
     }
 
-    /** Paths are relative to the file. */
-    private static String resolve(Path file, String key, String text) {
-        boolean isPath = Setting.byName(key).filter(Setting::isPath).isPresent()
-                || key.equals(Setting.MODULE.name())
-                || (key.equals(Setting.CHAIN.name()) && Chains.isFile(text));
-        return isPath && !text.isBlank() && text.indexOf('\0') < 0
-                ? file.resolveSibling(text).toString()
-                : text;
+    /** The same settings with each path {@linkplain UserPath resolved}. Relative ones begin at this directory. */
+    SettingsLayer withPaths(Path directory, Map<String, String> environment) {
+        Map<String, Entry> resolved = new TreeMap<>();
+        List<String> all = new ArrayList<>(problems);
+        UnaryOperator<String> path = text -> {
+            Path meant = UserPath.of(text, directory, environment);
+            // A path loses its last slash, and dev/ must not become the name of a built-in chain.
+            return text.isBlank() || meant.equals(Path.of(text)) ? text : meant.toString();
+        };
+        entries.forEach((name, entry) -> {
+            try {
+                resolved.put(name, new Entry(mapPaths(name, entry.text(), path), entry.origin()));
+            } catch (OperatorException e) {
+                all.add(entry.origin() + ": " + e.getMessage());
+            }
+        });
+        return new SettingsLayer(resolved, all);
+    }
+
+    private static String mapPaths(String name, String text, UnaryOperator<String> path) {
+        if (name.equals(Setting.MODULE.name())) {
+            return String.join(
+                    ",",
+                    SettingTypes.LIST.reader().apply(text).stream().map(path).toList());
+        }
+        boolean isPath = Setting.byName(name).filter(Setting::isPath).isPresent();
+        return isPath || (name.equals(Setting.CHAIN.name()) && Chains.isFile(text)) ? path.apply(text) : text;
     }
 
     private static JsonNode tomlTree(Path file, String namedBy) {

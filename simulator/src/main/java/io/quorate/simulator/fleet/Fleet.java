@@ -62,14 +62,18 @@ public final class Fleet {
      * run.
      */
     private void run(long seed) {
+        RunResult result;
         try {
-            add(run.apply(scenarios.apply(seed)));
+            result = run.apply(scenarios.apply(seed));
         } catch (OutOfMemoryError e) {
             exhausted = true;
             add(FailedSeed.of(seed, views, e));
+            return;
         } catch (RuntimeException | Error e) {
             add(FailedSeed.of(seed, views, e));
+            return;
         }
+        add(result);
     }
 
     private synchronized void add(FailedSeed failure) {

@@ -22,7 +22,8 @@ public record Multiaddr(Protocol protocol, String host, int port, Optional<PeerI
     private static final int MAX_TEXT = 512;
     private static final Pattern NAME =
             Pattern.compile("[A-Za-z0-9_]([A-Za-z0-9_-]{0,62})(\\.[A-Za-z0-9_]([A-Za-z0-9_-]{0,62}))*\\.?");
-    private static final String SHAPE = "expected /ip4|ip6|dns4|dns6/HOST/tcp/PORT[/p2p/PEER_ID]";
+    private static final String SHAPE =
+            "expected /ip4|ip6|dns4|dns6/HOST/tcp/PORT[/p2p/PEER_ID], such as /dns4/node.example.org/tcp/30333";
 
     /** Kind of a host. */
     public enum Protocol {

@@ -1,14 +1,18 @@
 package io.quorate.cli.simulate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.simulator.Simulation;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.fleet.AttackSearch;
+import io.quorate.simulator.fleet.FailedSeed;
+import io.quorate.simulator.fleet.Fleet;
 import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.plan.KnownAttacks;
 import io.quorate.simulator.plan.Plan;
@@ -16,6 +20,7 @@ import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.Scenario;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,6 +74,40 @@ class SoakTest {
                 .filter(line -> line.startsWith(start))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** As the line of progress does when standard output is closed. */
+    @Test
+    void aListenerThatFailsEndsAllThreadsAndBlamesNoSeed() {
+        RuntimeException closed = new IllegalStateException("closed");
+        RunResult good = Simulation.run(RandomMix.of(1, 1));
+        AtomicBoolean hasFailed = new AtomicBoolean();
+        Fleet.Listener listener = new Fleet.Listener() {
+            @Override
+            public void ran() {
+                if (!hasFailed.getAndSet(true)) {
+                    throw closed;
+                }
+            }
+
+            @Override
+            public void failed(FailedSeed failure) {}
+        };
+        Fleet fleet = new Fleet(1, seed -> good.scenario(), listener, scenario -> good);
+
+        assertThatThrownBy(() -> fleet.run(1, 2, () -> true)).isSameAs(closed);
+        assertThat(fleet.failed()).isZero();
+    }
+
+    @Test
+    void anAbortedRunLeavesTheEarlierTrace() throws IOException {
+        Path trace = Files.writeString(directory.resolve("run.trace"), "earlier");
+
+        assertThatThrownBy(() -> TraceFile.write(trace, List.of(), observer -> {
+                    throw OperatorException.failure("closed");
+                }))
+                .hasMessage("closed");
+        assertThat(trace).hasContent("earlier");
     }
 
     @Test

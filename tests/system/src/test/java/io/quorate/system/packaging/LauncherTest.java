@@ -367,6 +367,23 @@ class LauncherTest {
                 .endsWith("--config /dev/stdin\nmemory = \"600MB\"\n");
     }
 
+    @Test
+    void noMoreOfAConfigurationIsReadThanTheNodeAccepts() throws Exception {
+        Path file = Files.writeString(home.resolve("node.toml"), "#".repeat(1 << 20) + "\nmemory = '601MB'\n");
+
+        assertThat(shell("$0 --config " + file).out()).contains("-Xmx").doesNotContain(options("601MB"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"~", "$HOME", "${HOME}"})
+    void aConfigurationIsFoundInTheHomeDirectory(String prefix) throws Exception {
+        Files.writeString(home.resolve("node.toml"), "memory = '601MB'");
+
+        assertThat(shell("HOME=" + home + " $0 '--config=" + prefix + "/node.toml'")
+                        .out())
+                .contains(options("601MB"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"memory = '2GB", "memory = 2", "memory = ['2GB']", "[memory]"})
     void withAWrongFileJavaStillStartsSoThatTheNodeReportsIt(String text) throws Exception {

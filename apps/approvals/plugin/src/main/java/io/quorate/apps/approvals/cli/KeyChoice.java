@@ -4,6 +4,7 @@ import io.quorate.api.text.Quoted;
 import io.quorate.apps.approvals.client.PolicyJson;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.statements.VoterKey;
+import io.quorate.node.config.UserPath;
 import io.quorate.node.errors.OperatorException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ final class KeyChoice {
                 .filter(key -> key.name().equals(argument) || key.fingerprint().equals(argument))
                 .toList();
         if (named.isEmpty()) {
-            if (!argument.contains(" ") && !argument.contains("#") && !Files.exists(Path.of(argument))) {
+            if (!argument.contains(" ") && !argument.contains("#") && !Files.exists(UserPath.of(argument))) {
                 throw OperatorException.usage(Quoted.of(argument) + " is no name or fingerprint in the policy "
                         + policy.name() + ", and no file: quorate policy show lists the keys");
             }

@@ -5,6 +5,7 @@ import io.quorate.cli.options.KeyFiles;
 import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.modules.statements.VoterKey;
+import io.quorate.node.config.UserPath;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
@@ -59,7 +60,7 @@ record PublicKeys(Path directory, Consumer<String> warnings) {
             return List.of(OperatorException.check("", () -> parse(source)));
         }
         int mark = Files.exists(directory.resolve(source)) ? -1 : source.lastIndexOf('#');
-        Path file = directory.resolve(mark < 0 ? source : source.substring(0, mark));
+        Path file = UserPath.of(mark < 0 ? source : source.substring(0, mark), directory, System.getenv());
         if (file.toString().endsWith(".json")) {
             return List.of(VoterKey.of(KeyFiles.publicKey("the key file", file)));
         }

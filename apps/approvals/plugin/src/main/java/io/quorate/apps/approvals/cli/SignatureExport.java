@@ -1,6 +1,7 @@
 package io.quorate.apps.approvals.cli;
 
 import io.quorate.apps.approvals.client.AttemptJson;
+import io.quorate.cli.terminal.Draft;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.approvals.Attempt;
 import io.quorate.modules.approvals.PolicyKeys;
@@ -16,6 +17,7 @@ import io.quorate.modules.statements.VoterKey;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.ChainId;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -122,6 +124,7 @@ record SignatureExport(Path directory) {
 
     private void write(String name, String text) {
         Path file = directory.resolve(name);
-        FileErrors.explain("--export: cannot write " + file, () -> Files.writeString(file, text));
+        FileErrors.explain(
+                "--export: cannot write " + file, () -> Draft.replace(file, text.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.apps.approvals.cli;
 
+import io.quorate.cli.terminal.Scratch;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoteSignature;
@@ -76,20 +77,11 @@ record SshKeygen(Path program, Path key, Terminal terminal) implements Statement
 
     @Override
     public VoteSignature sign(StatementText statement) throws InterruptedException {
-        try {
-            // The statement is passed in a file, because ssh-keygen asks for a passphrase only if its input is the
-            // terminal.
-            Path directory = Files.createTempDirectory("quorate-");
-            Path text = directory.resolve("statement");
-            Path signature = directory.resolve("statement.sig");
-            try {
-                run(Files.write(text, statement.toBytes()));
-                return VoteSignature.parse(Files.readString(signature));
-            } finally {
-                Files.deleteIfExists(text);
-                Files.deleteIfExists(signature);
-                Files.delete(directory);
-            }
+        // The statement is passed in a file, because ssh-keygen asks for a passphrase only if its input is the
+        // terminal.
+        try (Scratch scratch = Scratch.temporary()) {
+            run(Files.write(scratch.path().resolve("statement"), statement.toBytes()));
+            return VoteSignature.parse(Files.readString(scratch.path().resolve("statement.sig")));
         } catch (IllegalArgumentException e) {
             throw OperatorException.failure(OPTION + " " + key + ": " + e.getMessage(), e);
         } catch (IOException e) {

@@ -7,6 +7,7 @@ import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.NodeOptions;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Draft;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
@@ -19,10 +20,8 @@ import io.quorate.protocol.types.Receipt;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -71,18 +70,12 @@ final class LogExportCommand implements Callable<Integer> {
         Optional<TrustedBlock> from = trusted.block();
         RpcClient client = consistency.forRead(node.client());
         WholeLog written;
-        try {
-            OutputStream file = Files.newOutputStream(out, StandardOpenOption.CREATE_NEW);
-            boolean isComplete = false;
-            try (DataOutputStream stream = new DataOutputStream(new BufferedOutputStream(file))) {
+        try (Draft draft = Draft.ofNew(out)) {
+            try (DataOutputStream stream =
+                    new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(draft.path())))) {
                 written = export(client, from.map(TrustedBlock::height), stream);
-                stream.flush();
-                isComplete = true;
-            } finally {
-                if (!isComplete) {
-                    Files.deleteIfExists(out);
-                }
             }
+            draft.publish();
         } catch (IOException e) {
             throw OperatorException.failure("cannot write " + out + ": " + FileErrors.reason(e), e);
         }

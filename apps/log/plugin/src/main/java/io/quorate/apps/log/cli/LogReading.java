@@ -14,7 +14,6 @@ import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.Following;
 import io.quorate.cli.rpc.RpcClient;
-import io.quorate.cli.terminal.DataStreams;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.BehindPositionException;
 import io.quorate.client.Consistency;
@@ -100,7 +99,6 @@ final class LogReading {
             throw OperatorException.failure(end(page) + hint(client, page));
         }
         print(page, page.entries().get(0), "", terminal);
-        new DataStreams(terminal).requireWritten();
     }
 
     void printAll(Terminal terminal) throws InterruptedException {
@@ -125,7 +123,6 @@ final class LogReading {
                         "the node no longer has entry " + (position.index() + 1) + ": try another node");
             }
             print(page, terminal);
-            new DataStreams(terminal).requireWritten();
         }
     }
 
@@ -164,7 +161,6 @@ final class LogReading {
                 throw e;
             }
         });
-        new DataStreams(terminal).requireWritten();
     }
 
     /** Checks the options, and reads the log's full name, its bounds, and the entry at an index if there is one. */
@@ -249,6 +245,7 @@ final class LogReading {
         } else {
             terminal.out().writeBytes(entry.dataHex().toBytes());
             terminal.out().print(terminator);
+            terminal.requireWritten();
         }
     }
 

@@ -2,8 +2,8 @@ package io.quorate.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.protocol.types.ChainId;
 import io.quorate.api.rpc.MethodKind;
+import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
 import java.io.IOException;
 import java.net.URI;

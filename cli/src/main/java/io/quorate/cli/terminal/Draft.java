@@ -29,7 +29,11 @@ public final class Draft implements AutoCloseable {
         this.scratch = scratch;
     }
 
-    /** @throws FileAlreadyExistsException if the name is taken; {@link #publish} checks that again */
+    /**
+     * Begins a file or directory that must not exist.
+     *
+     * @throws FileAlreadyExistsException if the name is taken; {@link #publish} checks that again
+     */
     public static Draft ofNew(Path target) throws IOException {
         if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
             throw new FileAlreadyExistsException(target.toString());

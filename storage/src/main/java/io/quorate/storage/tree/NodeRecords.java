@@ -51,9 +51,8 @@ abstract class NodeRecords {
                 throw new TreeDamageException("checksum mismatch in " + name(number) + " at offset " + (int) address);
             }
         } catch (IndexOutOfBoundsException | InternalError e) {
-            // After an I/O error, a read of a mapped file returns wrong bytes. Java throws its InternalError later,
-            // when
-            // the exception above is made. So that must happen inside the try, or the error would hit a caller.
+            // After an I/O error, a read of a mapped file returns wrong bytes. Java throws its InternalError only
+            // when the exception above is made, so that must happen inside the try, or the error would hit a caller.
             throw new TreeDamageException("cannot read " + name(number) + " at offset " + (int) address);
         }
         return kind(address) == BRANCH ? new StoredBranch(record) : new Bucket(record, kind(address));

@@ -1,6 +1,7 @@
 package io.quorate.cli.status;
 
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.NodeAnswers.Added;
 import io.quorate.api.rpc.NodeAnswers.Ban;
 import io.quorate.api.rpc.NodeAnswers.Banned;
@@ -185,19 +186,28 @@ public final class PeersCommand extends ClientCommand<Peers> {
 
     /** Other nodes may relay the votes of a banned validator, but none has to. Any node may be a validator's sentry. */
     private static List<String> harmOfBanning(RpcClient node, String target) throws InterruptedException {
+        List<Peer> peers = node.call("net.peers", Peers.class).peers();
+        String member = memberOf(node, peers, target).orElse(target);
+        // A validator that bans its own member keeps its votes, unless only its sentries carry them.
+        boolean keepsVotes = node.call("consensus.state", ConsensusReport.class)
+                        .self()
+                        .filter(self -> self.label().equals(member))
+                        .isPresent()
+                && peers.stream().flatMap(peer -> peer.validator().stream()).anyMatch(other -> !other.equals(member));
         QuorumOutlook now = QuorumOutlook.of(node);
-        return now.harmOf(now.silencing(memberOf(node, target).orElse(target)));
+        return keepsVotes ? List.of() : now.harmOf(now.silencing(member));
     }
 
     /** The member that a peer id stands for: by the key with which the peer votes, or by its node key. */
-    private static Optional<String> memberOf(RpcClient node, String target) throws InterruptedException {
+    private static Optional<String> memberOf(RpcClient node, List<Peer> peers, String target)
+            throws InterruptedException {
         PeerId id;
         try {
             id = PeerIds.parse(target);
         } catch (IllegalArgumentException aName) {
             return Optional.empty();
         }
-        Optional<String> voter = node.call("net.peers", Peers.class).peers().stream()
+        Optional<String> voter = peers.stream()
                 .filter(peer -> peer.id().equals(id))
                 .flatMap(peer -> peer.validator().stream())
                 .findFirst();

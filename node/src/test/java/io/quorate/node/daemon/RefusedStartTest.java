@@ -91,7 +91,7 @@ class RefusedStartTest {
     @ValueSource(strings = {"rpc-port", "prometheus-port"})
     void refusedStartForAPortThatIsTakenOnIpv6ChangesNoFile(String name) throws IOException {
         InetAddress loopback = InetAddress.getByName("::1");
-        assumeTrue(NetworkInterface.getByInetAddress(loopback) != null);
+        assumeTrue(NetworkInterface.getByInetAddress(loopback) != null, "this machine has no ::1");
         try (ServerSocket taken = new ServerSocket(0, 1, loopback)) {
             assertRefused(Map.of(name, String.valueOf(taken.getLocalPort())), "choose another with --" + name);
         }

@@ -40,6 +40,7 @@ class HiddenSwitchesTest {
                         "StartBenchmark: getenv(ChildProcesses.JAVA_OPTIONS)", // only printed with its figures
                         "Terminal: getenv()",
                         "TokenFile: getenv(\"XDG_STATE_HOME\")",
+                        "UserPath: getenv()", // the home directory
                         "WebhookClient: getenv()");
     }
 

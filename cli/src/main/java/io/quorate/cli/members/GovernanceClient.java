@@ -48,13 +48,6 @@ public record GovernanceClient(RpcClient client) {
         return find("member.get", byKey(key), MemberDetails.class);
     }
 
-    /** The name of the member of an active key in the node's state, however old. It needs no quorum. */
-    public Optional<String> knownMember(PublicKey key) throws InterruptedException {
-        RpcClient stale = client.with(Consistency.STALE);
-        return find("member.get", ignored -> stale.tryCall("member.get", byKey(key), MemberDetails.class))
-                .map(found -> found.member().name());
-    }
-
     private static ObjectNode byKey(PublicKey key) {
         return Json.object().put("key", key.address().toHex()).put("limit", 0);
     }
@@ -137,13 +130,9 @@ public record GovernanceClient(RpcClient client) {
 
     private <T extends Record> Optional<T> find(String method, ObjectNode parameters, Class<T> type)
             throws InterruptedException {
-        return find(method, ignored -> read(method, parameters, type));
-    }
-
-    private <T> Optional<T> find(String method, RpcClient.Call<T> call) throws InterruptedException {
-        return client.typed(method, typed -> {
+        return client.typed(method, ignored -> {
             try {
-                return Optional.of(call.of(typed));
+                return Optional.of(read(method, parameters, type));
             } catch (RpcErrorException e) {
                 if (isNotFound(e)) {
                     return Optional.empty();

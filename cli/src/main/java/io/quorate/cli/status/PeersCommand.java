@@ -2,6 +2,7 @@ package io.quorate.cli.status;
 
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
+import io.quorate.api.rpc.InstanceAnswers.Identity;
 import io.quorate.api.rpc.NodeAnswers.Added;
 import io.quorate.api.rpc.NodeAnswers.Ban;
 import io.quorate.api.rpc.NodeAnswers.Banned;
@@ -11,7 +12,6 @@ import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.api.rpc.NodeAnswers.Unbanned;
 import io.quorate.api.rpc.NodeAnswers.Uplink;
 import io.quorate.api.text.Durations;
-import io.quorate.cli.members.GovernanceClient;
 import io.quorate.cli.options.Force;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.ClientOptions;
@@ -20,6 +20,7 @@ import io.quorate.cli.rpc.QuorumOutlook;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.Consistency;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.PeerId;
@@ -211,7 +212,19 @@ public final class PeersCommand extends ClientCommand<Peers> {
                 .filter(peer -> peer.id().equals(id))
                 .flatMap(peer -> peer.validator().stream())
                 .findFirst();
-        return voter.isPresent() ? voter : new GovernanceClient(node).knownMember(PeerIds.publicKey(id));
+        if (voter.isPresent()) {
+            return voter;
+        }
+        // A stale read needs no quorum.
+        Identity key = node.with(Consistency.STALE)
+                .call(
+                        "system.identity",
+                        Json.object()
+                                .put(
+                                        "publicKey",
+                                        PeerIds.publicKey(id).address().toHex()),
+                        Identity.class);
+        return key.member().filter(any -> !key.revoked());
     }
 
     private void showBan(Banned result, String time) {

@@ -7,7 +7,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -35,7 +34,7 @@ public final class Draft implements AutoCloseable {
      * @throws FileAlreadyExistsException if the name is taken; {@link #publish} checks that again
      */
     public static Draft ofNew(Path target) throws IOException {
-        if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+        if (FilePresence.exists(target)) {
             throw new FileAlreadyExistsException(target.toString());
         }
         return new Draft(target, false, Optional.of(Scratch.beside(target)));

@@ -61,7 +61,7 @@ class DraftTest {
     @Test
     void aSignalLeavesNothing() throws Exception {
         Process process =
-                ChildJava.start(Unfinished.class, directory.resolve("file").toString());
+                ChildMain.start(Unfinished.class, directory.resolve("file").toString());
         try {
             assertThat(process.inputReader(UTF_8).readLine()).isEqualTo("begun");
             assertThat(directory).isNotEmptyDirectory();

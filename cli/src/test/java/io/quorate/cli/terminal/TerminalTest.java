@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class TerminalTest {
     @Test
     void aCommandWithNothingMoreToPrintLearnsThatItsReaderHasGone() throws Exception {
-        Process process = ChildJava.start(Waiting.class);
+        Process process = ChildMain.start(Waiting.class);
         try {
             try (BufferedReader output = process.inputReader(UTF_8)) {
                 assertThat(output.readLine()).isEqualTo("the only line");

@@ -1,8 +1,8 @@
 package io.quorate.node.config;
 
 import io.quorate.api.text.Nearest;
+import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -22,7 +22,12 @@ public final class UserPath {
 
     /** A path in an argument of this process; see {@link #of(String, Path, Map)}. */
     public static Path of(String text) {
-        return of(text, Path.of(""), System.getenv());
+        return of(text, Path.of(""));
+    }
+
+    /** The same for a path that begins at a directory if it is relative. */
+    public static Path of(String text, Path directory) {
+        return of(text, directory, System.getenv());
     }
 
     /**
@@ -49,7 +54,7 @@ public final class UserPath {
                 .orElseThrow(() -> refusal(text, "needs a home directory: set HOME, or write the whole path"));
         Path expanded =
                 literal(text, home, Path.of(text.substring(first.length()).replaceFirst("^/+", "")));
-        if (Files.exists(directory.resolve(written))) {
+        if (FileErrors.exists(directory.resolve(written))) {
             throw refusal(
                     text,
                     "is ambiguous, because a directory is named " + first + ": write "
@@ -66,7 +71,7 @@ public final class UserPath {
             reached = reached.resolve(name);
             boolean isForShell = VARIABLE.matcher(name.toString()).find()
                     || (isFirst && name.toString().startsWith("~"));
-            if (isForShell && !Files.exists(reached)) {
+            if (isForShell && !FileErrors.exists(reached)) {
                 throw refusal(
                         text,
                         "has the name " + Nearest.shortened(name.toString()) + ", which only a shell expands:"

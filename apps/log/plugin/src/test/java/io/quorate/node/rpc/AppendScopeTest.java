@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Test;
 
 /** rpc-access.md, Tokens for logs. */
 class AppendScopeTest extends TokenFixture {
+    private int batches;
+
     @Test
     void onlyTheNamedLogsAreWrittenWhateverTheInstanceMayDoAndAlsoAfterARestart() {
         create("shop", "['append:orders','append:bob/sales','append:@shared']");
@@ -38,7 +40,7 @@ class AppendScopeTest extends TokenFixture {
     private List<Integer> appendErrors(String log) {
         return List.of(
                 error("log.append", "['" + log + "','x']"),
-                error("log.appendBatch", "['" + log + "',[{'id':'1','data':'x'}]]"));
+                error("log.appendBatch", "['" + log + "',[{'id':'" + batches++ + "','data':'x'}]]"));
     }
 
     private int error(String method, String params) {

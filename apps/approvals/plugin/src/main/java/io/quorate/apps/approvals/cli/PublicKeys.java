@@ -60,7 +60,7 @@ record PublicKeys(Path directory, Consumer<String> warnings) {
             return List.of(OperatorException.check("", () -> parse(source)));
         }
         int mark = Files.exists(directory.resolve(source)) ? -1 : source.lastIndexOf('#');
-        Path file = UserPath.of(mark < 0 ? source : source.substring(0, mark), directory, System.getenv());
+        Path file = UserPath.of(mark < 0 ? source : source.substring(0, mark), directory);
         if (file.toString().endsWith(".json")) {
             return List.of(VoterKey.of(KeyFiles.publicKey("the key file", file)));
         }

@@ -205,9 +205,9 @@ class LogCommandsTest {
             })
     void aSavedFileGivesTheEntriesAndIdsOfACleanOne(String saved) {
         for (String text : List.of(saved, "a \n\tb\u00e9\n")) {
-            pipe("log append saved --lines --id import", text.getBytes(UTF_8), false);
+            pipe("log append from-editor --lines --id import", text.getBytes(UTF_8), false);
 
-            assertThat(run(0, "log read saved")).isEqualTo("a \n\tb\u00e9\n");
+            assertThat(run(0, "log read from-editor")).isEqualTo("a \n\tb\u00e9\n");
         }
     }
 

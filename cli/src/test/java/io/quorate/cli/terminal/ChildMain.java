@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** Runs a class of the tests in a process of its own. */
-final class ChildJava {
-    private ChildJava() {}
+final class ChildMain {
+    private ChildMain() {}
 
     static Process start(Class<?> main, String... arguments) throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();

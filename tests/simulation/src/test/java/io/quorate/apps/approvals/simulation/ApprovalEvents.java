@@ -21,6 +21,7 @@ import io.quorate.simulator.cluster.RunObserver;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -54,10 +55,10 @@ final class ApprovalEvents implements RunObserver {
     @Override
     public void committed(Commit commit, ReadableState state) {
         for (int at = 0; at < commit.results().size(); at++) {
-            byte[] operation =
-                    commit.block().transactions().get(at).operations().get(0);
-            if (Operation.isFor(ApprovalsModule.NAME, operation)) {
-                executed(ArtifactCheck.call(operation), commit.results().get(at));
+            // A validator that listens for another node with its key sends a transaction without operations.
+            List<byte[]> operations = commit.block().transactions().get(at).operations();
+            if (!operations.isEmpty() && Operation.isFor(ApprovalsModule.NAME, operations.get(0))) {
+                executed(ArtifactCheck.call(operations.get(0)), commit.results().get(at));
             }
         }
         observe(new TableReader(state), commit.block().header().time());

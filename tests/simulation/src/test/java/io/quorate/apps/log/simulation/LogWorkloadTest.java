@@ -48,11 +48,10 @@ class LogWorkloadTest {
         @Override
         public void committed(Commit commit, ReadableState state) {
             for (int at = 0; at < commit.results().size(); at++) {
-                byte[] operation =
-                        commit.block().transactions().get(at).operations().get(0);
-                if (Operation.isFor(LogModule.NAME, operation)) {
+                List<byte[]> operations = commit.block().transactions().get(at).operations();
+                if (!operations.isEmpty() && Operation.isFor(LogModule.NAME, operations.get(0))) {
                     LogV2Proto.Call call = (LogV2Proto.Call)
-                            SETUP.builtIn().operation(operation).call();
+                            SETUP.builtIn().operation(operations.get(0)).call();
                     String log = call.hasAppend()
                             ? call.getAppend().getLog()
                             : call.getTrim().getLog();

@@ -26,6 +26,7 @@ public final class VoteAndVerify {
         Optional<String> token = Optional.ofNullable(System.getenv("QUORATE_RPC_TOKEN"));
         QuorateClient client = new QuorateClient(new RpcConnection(arguments[0], Duration.ofSeconds(15), token));
         Genesis genesis = GenesisFormat.read(Path.of(arguments[1]));
+        client.connection().requireChain(genesis.chain()); // a node of another chain then refuses every call
 
         // The key stays in this program. The node never sees it.
         Optional<Passphrase> passphrase =

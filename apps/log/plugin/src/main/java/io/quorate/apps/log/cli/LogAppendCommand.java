@@ -176,6 +176,9 @@ final class LogAppendCommand implements Callable<Integer> {
                                     typed -> new LogClient(typed, Optional.empty())
                                             .appendAll(name, input, conditions(), report)));
         } catch (OperatorException e) {
+            if (linesDone == input.size()) {
+                throw e; // only the output has failed, so no line is left to name
+            }
             throw OperatorException.failure(
                     "line " + input.lineOf(linesDone) + ": " + e.getMessage() + "; the lines before it are in the log: "
                             + howToRepeat(),

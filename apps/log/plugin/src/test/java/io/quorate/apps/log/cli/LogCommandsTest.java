@@ -24,6 +24,7 @@ import io.quorate.protocol.types.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -250,6 +251,25 @@ class LogCommandsTest {
         assertThat(repeated.get("outcome").asText()).isEqualTo("repeated");
         assertThat(repeated.get("txId").asText()).matches("0{64}");
         assertThat(run(0, "log read " + log)).isEqualTo("x\n");
+    }
+
+    @Test
+    void anOutputThatClosesAtTheLastLineIsReportedAsThat() throws IOException {
+        PrintStream closed = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
+        closed.close();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        Terminal terminal = new Terminal(
+                new ByteArrayInputStream(new byte[] {'x'}), closed, new PrintStream(err, true, UTF_8), Map.of(), false);
+
+        int status = Program.run(
+                words("log append unwatched --lines --json"),
+                terminal,
+                (config, keys, reload) -> {},
+                TestKeyCost.CHEAP);
+
+        assertThat(status).isOne();
+        assertThat(err.toString(UTF_8)).contains("cannot write to standard output");
+        assertThat(run(0, "log read unwatched")).isEqualTo("x\n");
     }
 
     @Test

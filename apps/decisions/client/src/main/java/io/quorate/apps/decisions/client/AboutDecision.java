@@ -16,6 +16,7 @@ import io.quorate.protocol.types.Receipt;
  * Optional<String> token = Optional.ofNullable(System.getenv("QUORATE_RPC_TOKEN"));
  * QuorateClient client = new QuorateClient(new RpcConnection(arguments[0], Duration.ofSeconds(15), token));
  * Genesis genesis = GenesisFormat.read(Path.of(arguments[1]));
+ * client.connection().requireChain(genesis.chain()); // a node of another chain then refuses every call
  *
  * Optional<Passphrase> passphrase =
  *         Optional.ofNullable(System.getenv("QUORATE_PASSPHRASE")).map(text -> Passphrase.of(text.toCharArray()));

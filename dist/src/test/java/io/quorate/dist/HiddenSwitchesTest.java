@@ -24,8 +24,9 @@ class HiddenSwitchesTest {
                         find(
                                 "\\b(System(\\.|::)getPropert|Boolean(\\.|::)getBoolean|Integer(\\.|::)getInteger|Long(\\.|::)getLong)[^,;\\n]*?[,;\\n)]"))
                 .filteredOn(use -> !use.matches("\\w+: System.getProperty\\(\"(java|os|sun|user)\\..*"))
-                // It sets a property of JNA.
-                .containsExactly("CLibrary: System.getProperties()");
+                // They set a property of their library.
+                .containsExactlyInAnyOrder(
+                        "CLibrary: System.getProperties()", "CorrettoProvider: System.getProperties()");
     }
 
     @Test

@@ -15,6 +15,8 @@ import java.util.Optional;
  */
 public final class CorrettoProvider {
     private static final String CLASS = "com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider";
+    private static final String OWN_KEYS = "com.amazon.corretto.crypto.provider.registerEdKeyFactory";
+
     private static volatile boolean disabled;
 
     /** Loads the library on first use. */
@@ -36,13 +38,23 @@ public final class CorrettoProvider {
 
     private static Optional<Provider> load() {
         try {
-            return Optional.of(Class.forName(CLASS, true, loader())
-                    .asSubclass(Provider.class)
-                    .getDeclaredConstructor()
-                    .newInstance());
+            return Optional.of(create(Class.forName(CLASS, true, loader()).asSubclass(Provider.class)));
         } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
             // Not available on this platform: callers use the slower Java implementation.
             return Optional.empty();
+        }
+    }
+
+    /**
+     * The provider converts a foreign key of Ed25519 for each signature, which takes nearly half as long as the check. It makes keys
+     * of its own only if a system property is set while it is created. Its other instances in this process keep their behaviour.
+     */
+    private static Provider create(Class<? extends Provider> type) throws ReflectiveOperationException {
+        Object before = System.setProperty(OWN_KEYS, "true");
+        try {
+            return type.getDeclaredConstructor().newInstance();
+        } finally {
+            System.getProperties().compute(OWN_KEYS, (name, set) -> before);
         }
     }
 

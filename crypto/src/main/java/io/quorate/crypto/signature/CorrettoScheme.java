@@ -63,28 +63,22 @@ final class CorrettoScheme extends KeyedScheme<CorrettoScheme.Key> {
 
     /** Ed25519, if the native library loads on this machine and passes a self-test. */
     static Optional<CorrettoScheme> ed25519(BouncyCastleEd25519 reference) {
-        // The provider has a key factory only if a system property enables it, so the platform's is used.
-        return load(provider -> new CorrettoScheme(
-                Algorithm.ED25519, provider, KeyFactory.getInstance(Algorithm.ED25519.name()), reference));
+        return load(Algorithm.ED25519, reference);
     }
 
     /** ML-DSA-65, if the native library loads on this machine and passes a self-test. */
     static Optional<CorrettoScheme> mlDsa(BouncyCastleMlDsa reference) {
-        return load(provider -> new CorrettoScheme(
-                Algorithm.ML_DSA, provider, KeyFactory.getInstance(Algorithm.ML_DSA.name(), provider), reference));
+        return load(Algorithm.ML_DSA, reference);
     }
 
-    private interface Loader {
-        CorrettoScheme load(Provider provider) throws GeneralSecurityException;
-    }
-
-    private static Optional<CorrettoScheme> load(Loader loader) {
+    private static Optional<CorrettoScheme> load(Algorithm algorithm, KeyedScheme<?> reference) {
         Optional<Provider> provider = CorrettoProvider.get();
         if (provider.isEmpty()) {
             return Optional.empty();
         }
         try {
-            CorrettoScheme scheme = loader.load(provider.get());
+            CorrettoScheme scheme = new CorrettoScheme(
+                    algorithm, provider.get(), KeyFactory.getInstance(algorithm.name(), provider.get()), reference);
             return scheme.passesSelfTest() ? Optional.of(scheme) : Optional.empty();
         } catch (GeneralSecurityException | RuntimeException | LinkageError e) {
             // BouncyCastle is used instead; SignatureSchemes.library() says so.

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.LongUnaryOperator;
 
 /**
  * Leases a resource that is held, such as bytes or sockets. A lease counts against its scope and every ancestor.
@@ -32,7 +31,7 @@ public final class Capacity {
     /** What a scope holds, with its descendants. It exists only while that is more than nothing. */
     private static final class Usage {
         private final ResourceScope scope;
-        private final Map<ResourceScope, Usage> children = new LinkedHashMap<>();
+        private final Map<ResourceScope, Usage> children = new LinkedHashMap<>(2);
         private final NavigableSet<Lease> evictable = new TreeSet<>(EVICTION_ORDER);
         private long amount;
 
@@ -53,8 +52,7 @@ public final class Capacity {
 
     /** Leases an amount that cannot be evicted; empty if there is no room. */
     public Optional<Lease> reserve(ResourceScope scope, long amount) {
-        return Optional.of(new Lease(this, scope, 0, Optional.empty(), false))
-                .filter(lease -> lease.tryReserve(amount));
+        return holding(new Lease(this, scope, 0, Optional.empty(), false), amount);
     }
 
     /**
@@ -63,7 +61,11 @@ public final class Capacity {
      * @param onEvicted must free the resource and return at once; runs on the thread that needs the room
      */
     public Optional<Lease> reserve(ResourceScope scope, long amount, Runnable onEvicted) {
-        return Optional.of(open(scope, onEvicted)).filter(lease -> lease.tryReserve(amount));
+        return holding(open(scope, onEvicted), amount);
+    }
+
+    private static Optional<Lease> holding(Lease lease, long amount) {
+        return lease.tryReserve(amount) ? Optional.of(lease) : Optional.empty();
     }
 
     /**
@@ -91,9 +93,8 @@ public final class Capacity {
     /** What a scope holds, with its descendants. */
     public synchronized long used(ResourceScope scope) {
         Usage usage = root;
-        List<ResourceScope> path = scope.path();
-        for (int depth = 1; depth < path.size() && usage != null; depth++) {
-            usage = usage.children.get(path.get(depth));
+        for (int depth = 1; depth <= scope.depth() && usage != null; depth++) {
+            usage = usage.children.get(scope.at(depth));
         }
         return usage == null ? 0 : usage.amount;
     }
@@ -103,7 +104,8 @@ public final class Capacity {
         exceeded.accept(scope);
     }
 
-    boolean resize(Lease lease, LongUnaryOperator change) {
+    /** Changes the amount of a lease to {@code amount}, or by it. */
+    boolean resize(Lease lease, long amount, boolean isRelative) {
         List<Lease> evicted = new ArrayList<>();
         boolean fits;
         synchronized (this) {
@@ -112,7 +114,7 @@ public final class Capacity {
             }
             long before = lease.amount;
             long usedBefore = root.amount;
-            set(lease, change.applyAsLong(before));
+            set(lease, isRelative ? Math.max(0, before + amount) : amount);
             boolean mustLeaveRoom = lease.leavesRoom && root.amount > usedBefore;
             fits = (!mustLeaveRoom || leavesATenth(lease.scope)) && makeRoom(lease, evicted);
             if (!fits) {
@@ -127,8 +129,8 @@ public final class Capacity {
     private boolean leavesATenth(ResourceScope scope) {
         // Anybody can create scopes of the public, so they count as one.
         Usage holder = root;
-        for (ResourceScope step : scope.path().subList(1, scope.isReserved() ? 3 : 2)) {
-            holder = Objects.requireNonNull(holder.children.get(step));
+        for (int depth = 1; depth <= (scope.isReserved() ? 2 : 1); depth++) {
+            holder = Objects.requireNonNull(holder.children.get(scope.at(depth)));
         }
         return holder.amount / 9 <= limit.at(root.scope) - root.amount;
     }
@@ -150,12 +152,11 @@ public final class Capacity {
     private Optional<Usage> overLimit(ResourceScope scope) {
         Usage over = null;
         Usage usage = root;
-        List<ResourceScope> path = scope.path();
         for (int depth = 1; usage != null; depth++) {
             if (usage.amount > limit.at(usage.scope)) {
                 over = usage;
             }
-            usage = depth < path.size() ? usage.children.get(path.get(depth)) : null;
+            usage = depth <= scope.depth() ? usage.children.get(scope.at(depth)) : null;
         }
         return Optional.ofNullable(over);
     }
@@ -167,7 +168,7 @@ public final class Capacity {
             // A new scope therefore always gets its first slot.
             largest = largest.children.values().stream()
                     .max(Comparator.<Usage>comparingLong(child -> child.amount)
-                            .thenComparing(child -> !asking.scope.path().contains(child.scope)))
+                            .thenComparing(child -> !asking.scope.isWithin(child.scope)))
                     .orElseThrow();
         }
         boolean own = largest.scope.equals(asking.scope);
@@ -201,8 +202,8 @@ public final class Capacity {
         }
         Usage usage = root;
         usage.amount += more;
-        List<ResourceScope> path = lease.scope.path();
-        for (ResourceScope scope : path.subList(1, path.size())) {
+        for (int depth = 1; depth <= lease.scope.depth(); depth++) {
+            ResourceScope scope = lease.scope.at(depth);
             Usage child = usage.children.computeIfAbsent(scope, Usage::new);
             child.amount += more;
             if (child.amount == 0) {

@@ -4,7 +4,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -74,8 +73,8 @@ public final class FairQueue<T> {
 
     private Backlog<T> activate(ResourceScope scope) {
         Backlog<T> parent = root;
-        for (int depth = 1; depth < scope.path().size(); depth++) {
-            Backlog<T> child = child(parent, scope.path().get(depth));
+        for (int depth = 1; depth <= scope.depth(); depth++) {
+            Backlog<T> child = child(parent, scope.at(depth));
             if (child.isEmpty()) {
                 child.spent = Math.max(child.spent, parent.virtualTime);
                 parent.waiting.add(child);
@@ -111,13 +110,13 @@ public final class FairQueue<T> {
 
     /** Removes an item that is in the queue. */
     void remove(ResourceScope scope, T item) {
-        remove(root, scope.path(), 1, item);
+        remove(root, scope, 1, item);
     }
 
-    private void remove(Backlog<T> from, List<ResourceScope> path, int depth, T item) {
-        if (depth < path.size()) {
-            Backlog<T> child = child(from, path.get(depth));
-            remove(child, path, depth + 1, item);
+    private void remove(Backlog<T> from, ResourceScope scope, int depth, T item) {
+        if (depth <= scope.depth()) {
+            Backlog<T> child = child(from, scope.at(depth));
+            remove(child, scope, depth + 1, item);
             if (child.isEmpty()) {
                 from.waiting.remove(child);
             }
@@ -165,8 +164,8 @@ public final class FairQueue<T> {
     /** Charges a scope for a cost that became known only after its item was taken. */
     public void charge(ResourceScope scope, long cost) {
         Backlog<T> parent = root;
-        for (int depth = 1; depth < scope.path().size(); depth++) {
-            Backlog<T> child = child(parent, scope.path().get(depth));
+        for (int depth = 1; depth <= scope.depth(); depth++) {
+            Backlog<T> child = child(parent, scope.at(depth));
             charge(parent, child, cost);
             parent = child;
         }

@@ -39,17 +39,17 @@ public final class Lease implements AutoCloseable {
 
     /** Adds to the amount. Returns false and adds nothing if there is no room, or the lease has ended. */
     public boolean tryReserve(long more) {
-        return capacity.resize(this, held -> held + more);
+        return capacity.resize(this, more, true);
     }
 
     /** Sets the amount. Returns false and changes nothing if there is no room, or the lease has ended. */
     public boolean resize(long total) {
-        return capacity.resize(this, held -> total);
+        return capacity.resize(this, total, false);
     }
 
     /** Returns a part of the amount, at most all of it. */
     public void release(long less) {
-        capacity.resize(this, held -> Math.max(0, held - less));
+        capacity.resize(this, -less, true);
     }
 
     /** Changes the state, unless it is {@link State#ENDED}. A new lease is in use. */

@@ -3,6 +3,7 @@ package io.quorate.protocol.limits;
 import io.quorate.protocol.limits.ResourceScope.Level;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -24,7 +25,9 @@ public record Limit(Map<Level, Long> amounts, Duration burst, Duration maxWait) 
      * @throws IllegalArgumentException if an amount is not positive
      */
     public Limit {
-        amounts = Collections.unmodifiableMap(new LinkedHashMap<>(amounts));
+        Map<Level, Long> copy = new EnumMap<>(Level.class);
+        copy.putAll(amounts);
+        amounts = Collections.unmodifiableMap(copy);
         if (amounts.values().stream().anyMatch(amount -> amount < 1)) {
             throw new IllegalArgumentException("a limit must be at least 1: " + amounts);
         }

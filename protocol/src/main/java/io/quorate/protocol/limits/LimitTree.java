@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The limits of one node: what each scope uses of each {@link Resource}. Thread-safe. */
@@ -15,6 +16,8 @@ public final class LimitTree {
     private final NodeSize size;
     private final Offenders offenders;
     private final SlowCalls slowCalls;
+    private final Function<Resource, Capacity> newCapacity;
+    private final Function<Resource, Rate> newRate;
     private final Map<Resource, Capacity> capacities = Collections.synchronizedMap(new EnumMap<>(Resource.class));
     private final Map<Resource, Rate> rates = Collections.synchronizedMap(new EnumMap<>(Resource.class));
 
@@ -34,6 +37,8 @@ public final class LimitTree {
         this.size = size;
         this.offenders = new Offenders(clocks.nanos());
         this.slowCalls = new SlowCalls(clocks, offenders);
+        this.newCapacity = resource -> new Capacity(resource.limit(size), counter(resource));
+        this.newRate = resource -> new Rate(resource.limit(size), clocks, counter(resource));
     }
 
     /** Reports the members whose calls take far longer than their work to {@link #offenders}. */
@@ -58,7 +63,7 @@ public final class LimitTree {
 
     /** A resource that is held. */
     public Capacity capacity(Resource resource) {
-        return capacities.computeIfAbsent(resource, first -> new Capacity(resource.limit(size), counter(resource)));
+        return capacities.computeIfAbsent(resource, newCapacity);
     }
 
     /** Sets the numbers of a resource that is held. Call this before its first use. */
@@ -70,7 +75,7 @@ public final class LimitTree {
 
     /** A resource that is spent. */
     public Rate rate(Resource resource) {
-        return rates.computeIfAbsent(resource, first -> new Rate(resource.limit(size), clocks, counter(resource)));
+        return rates.computeIfAbsent(resource, newRate);
     }
 
     private Consumer<ResourceScope> counter(Resource resource) {

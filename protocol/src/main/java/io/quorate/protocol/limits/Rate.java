@@ -1,7 +1,6 @@
 package io.quorate.protocol.limits;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +27,8 @@ public final class Rate {
 
     /** How far a member's validator, and its other nodes, are below the scope of all members. */
     private static final int SENDER_DEPTH = 2;
+
+    private static final int UNLIMITED = -1;
 
     private static final long SWEEP_NANOS = 100_000_000;
 
@@ -78,43 +79,42 @@ public final class Rate {
         return clocks.cpuNanos().getAsLong();
     }
 
-    /** The part of a scope's path from the ancestor with the limit on; empty if there is none. */
-    private List<ResourceScope> limited(ResourceScope scope) {
-        List<ResourceScope> path = scope.path();
-        for (int depth = 0; depth < path.size(); depth++) {
-            if (limit.at(path.get(depth)) != Long.MAX_VALUE) {
-                return path.subList(depth, path.size());
+    /** The depth of a scope's highest ancestor with a limit; {@link #UNLIMITED} if there is none. */
+    private int limitedAt(ResourceScope scope) {
+        for (int depth = 0; depth <= scope.depth(); depth++) {
+            if (limit.at(scope.at(depth)) != Long.MAX_VALUE) {
+                return depth;
             }
         }
-        return List.of();
+        return UNLIMITED;
     }
 
     /** How long a scope has to wait before it spends more, in nanoseconds; 0 if it does not have to. */
     public long waitNanos(ResourceScope scope) {
-        List<ResourceScope> path = limited(scope);
-        return path.isEmpty() ? 0 : waitNanos(path);
+        int top = limitedAt(scope);
+        return top == UNLIMITED ? 0 : waitNanos(scope, top);
     }
 
-    private synchronized long waitNanos(List<ResourceScope> path) {
+    private synchronized long waitNanos(ResourceScope scope, int top) {
         long now = nanos();
-        long common = debt(path.get(0), now);
+        long common = debt(scope.at(top), now);
         if (common <= burstNanos / 2) {
             return 0;
         }
-        long overShare = path.stream()
-                .skip(1)
-                .filter(scope -> debt(scope, now) > burstNanos / 2)
-                .count();
-        long allowed = burstNanos - burstNanos / 2 * overShare / Math.max(1, path.size() - 1);
+        long overShare = 0;
+        for (int depth = top + 1; depth <= scope.depth(); depth++) {
+            overShare += debt(scope.at(depth), now) > burstNanos / 2 ? 1 : 0;
+        }
+        long allowed = burstNanos - burstNanos / 2 * overShare / Math.max(1, scope.depth() - top);
         long excess = common - allowed;
-        if (isSharedByMembers(path)) {
-            excess = Math.min(excess, debt(path.get(SENDER_DEPTH), now) - burstNanos / 2);
+        if (isSharedByMembers(scope, top)) {
+            excess = Math.min(excess, debt(scope.at(top + SENDER_DEPTH), now) - burstNanos / 2);
         }
         return Math.min(Math.max(0, excess), limit.maxWait().toNanos());
     }
 
-    private static boolean isSharedByMembers(List<ResourceScope> path) {
-        return path.get(0).level() == ResourceScope.Level.MEMBERS && path.size() > SENDER_DEPTH;
+    private static boolean isSharedByMembers(ResourceScope scope, int top) {
+        return scope.at(top).level() == ResourceScope.Level.MEMBERS && scope.depth() >= top + SENDER_DEPTH;
     }
 
     private long debt(ResourceScope scope, long now) {
@@ -124,12 +124,12 @@ public final class Rate {
 
     /** Charges for what was spent, and returns the {@linkplain #waitNanos wait}. */
     public long charge(ResourceScope scope, long amount) {
-        List<ResourceScope> path = limited(scope);
-        if (path.isEmpty()) {
+        int top = limitedAt(scope);
+        if (top == UNLIMITED) {
             return 0;
         }
-        add(path, amount);
-        long wait = waitNanos(path);
+        add(scope, top, amount);
+        long wait = waitNanos(scope, top);
         if (wait > 0) {
             exceeded.accept(scope);
         }
@@ -138,13 +138,13 @@ public final class Rate {
 
     /** Charges for what is about to be spent. Returns false and charges nothing if the scope has to wait. */
     public boolean tryCharge(ResourceScope scope, long amount) {
-        List<ResourceScope> path = limited(scope);
-        if (path.isEmpty()) {
+        int top = limitedAt(scope);
+        if (top == UNLIMITED) {
             return true;
         }
         synchronized (this) {
-            if (waitNanos(path) == 0) {
-                add(path, amount);
+            if (waitNanos(scope, top) == 0) {
+                add(scope, top, amount);
                 return true;
             }
         }
@@ -158,7 +158,7 @@ public final class Rate {
      * machine, on which consensus needs the time.
      */
     public long run(ResourceScope scope, Runnable task) {
-        if (limited(scope).isEmpty()) {
+        if (limitedAt(scope) == UNLIMITED) {
             task.run();
             return 0;
         }
@@ -175,13 +175,14 @@ public final class Rate {
         return wait;
     }
 
-    private synchronized void add(List<ResourceScope> path, long amount) {
+    private synchronized void add(ResourceScope payer, int top, long amount) {
         long now = nanos();
         sweep(now);
-        double price = amount * 1e9 / (double) limit.at(path.get(0));
+        double price = amount * 1e9 / (double) limit.at(payer.at(top));
         double maxDebt = (double) maxDebtNanos;
         Account parent = null;
-        for (ResourceScope scope : path) {
+        for (int depth = top; depth <= payer.depth(); depth++) {
+            ResourceScope scope = payer.at(depth);
             Account account = accounts.get(scope);
             if (account == null) {
                 if (parent != null && accounts.size() >= MAX_ACCOUNTS) {
@@ -196,7 +197,7 @@ public final class Rate {
             int siblings = parent == null ? 1 : parent.children;
             price *= siblings;
             // A member's own debt alone decides whether it may spend, so forgiving it early would multiply the limit.
-            maxDebt *= isSharedByMembers(path) ? siblings : 1;
+            maxDebt *= isSharedByMembers(payer, top) ? siblings : 1;
             account.paidOffAt = now + (long) Math.min(maxDebt, (double) account.debt(now) + price);
             parent = account;
         }

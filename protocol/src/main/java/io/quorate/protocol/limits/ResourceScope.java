@@ -47,7 +47,7 @@ public final class ResourceScope implements Comparable<ResourceScope> {
     }
 
     /** The root. */
-    public static final ResourceScope NODE = new ResourceScope(List.of(), Level.NODE, "");
+    public static final ResourceScope NODE = new ResourceScope(new ResourceScope[0], Level.NODE, "");
 
     private static final ResourceScope MEMBERS = NODE.child(Level.MEMBERS, "");
     private static final ResourceScope OPERATOR = NODE.child(Level.OPERATOR, "");
@@ -55,18 +55,21 @@ public final class ResourceScope implements Comparable<ResourceScope> {
     /** The callers on this machine that have no token. */
     public static final ResourceScope LOCAL = client("");
 
-    private final List<ResourceScope> path;
+    /** The root first, this scope last. Several limits walk it for each message. */
+    private final ResourceScope[] path;
+
     private final Level level;
     private final String name;
     private final int hash;
 
-    private ResourceScope(List<ResourceScope> ancestors, Level level, String name) {
+    private ResourceScope(ResourceScope[] ancestors, Level level, String name) {
         this.level = level;
         this.name = name;
-        this.hash = 31 * (31 * ancestors.hashCode() + level.name().hashCode()) + name.hashCode();
-        ResourceScope[] all = ancestors.toArray(new ResourceScope[ancestors.size() + 1]);
-        all[ancestors.size()] = this;
-        this.path = List.of(all);
+        this.path = new ResourceScope[ancestors.length + 1];
+        System.arraycopy(ancestors, 0, path, 0, ancestors.length);
+        path[ancestors.length] = this;
+        int above = ancestors.length == 0 ? 0 : ancestors[ancestors.length - 1].hash;
+        this.hash = 31 * (31 * above + level.name().hashCode()) + name.hashCode();
     }
 
     private ResourceScope child(Level below, String called) {
@@ -123,7 +126,7 @@ public final class ResourceScope implements Comparable<ResourceScope> {
 
     /** The level directly below the root; for the root its own. */
     public Level branch() {
-        return path.get(Math.min(1, path.size() - 1)).level;
+        return path[Math.min(1, depth())].level;
     }
 
     /** Whether the scope belongs to a member or to the operator. Anybody can create any number of the others. */
@@ -133,21 +136,31 @@ public final class ResourceScope implements Comparable<ResourceScope> {
 
     /** Whether the scope is, or is within, that of a member's validator. */
     public boolean isValidator() {
-        return path.size() > 3 && path.get(3).level == Level.VALIDATOR;
+        return depth() >= 3 && path[3].level == Level.VALIDATOR;
     }
 
     /** The name of the member that the scope is, or is within. */
     public Optional<String> memberName() {
-        return path.size() > 2 && path.get(2).level == Level.MEMBER ? Optional.of(path.get(2).name) : Optional.empty();
+        return depth() >= 2 && path[2].level == Level.MEMBER ? Optional.of(path[2].name) : Optional.empty();
     }
 
     Level level() {
         return level;
     }
 
-    /** The root first, this scope last. */
-    List<ResourceScope> path() {
-        return path;
+    /** Returns the number of ancestors. */
+    int depth() {
+        return path.length - 1;
+    }
+
+    /** Returns the ancestor at a depth: the root at 0, and this scope at its own. */
+    ResourceScope at(int depth) {
+        return path[depth];
+    }
+
+    /** Returns whether this is the other scope, or below it. */
+    boolean isWithin(ResourceScope other) {
+        return other.depth() <= depth() && path[other.depth()].equals(other);
     }
 
     @Override
@@ -162,7 +175,7 @@ public final class ResourceScope implements Comparable<ResourceScope> {
 
     /** The scope above; for the root itself. */
     public ResourceScope parent() {
-        return path.get(Math.max(0, path.size() - 2));
+        return path[Math.max(0, depth() - 1)];
     }
 
     @Override
@@ -179,6 +192,6 @@ public final class ResourceScope implements Comparable<ResourceScope> {
     @Override
     public String toString() {
         String own = name.isEmpty() ? level.label() : name;
-        return path.size() <= 2 ? own : parent() + "/" + own;
+        return depth() <= 1 ? own : parent() + "/" + own;
     }
 }

@@ -43,21 +43,32 @@ final class SlowCalls implements ExecutionTimer {
     @Override
     public Laps start() {
         return new Laps() {
-            private long last = clocks.cpuNanos().getAsLong();
+            private long lapBegan = clocks.nanos().getAsLong();
+
+            /** The processor time when the lap began, or more. */
+            private long used = clocks.cpuNanos().getAsLong();
 
             @Override
             public void executed(String member, long work) {
-                long now = clocks.cpuNanos().getAsLong();
-                long excess = now - last - NANOS_PER_TRANSACTION - NANOS_PER_UNIT * work;
-                last = now;
-                add(member, Math.min(excess, MAX_NANOS_AT_ONCE));
+                long now = clocks.nanos().getAsLong();
+                long allowed = NANOS_PER_TRANSACTION + NANOS_PER_UNIT * work;
+                // Reading the processor time takes a system call, so the elapsed time stands for it where that is short
+                // enough.
+                long total = now - lapBegan <= allowed
+                        ? used + now - lapBegan
+                        : clocks.cpuNanos().getAsLong();
+                add(member, Math.min(total - used - allowed, MAX_NANOS_AT_ONCE), now);
+                used = total;
+                lapBegan = now;
             }
         };
     }
 
     /** Fast transactions make up for earlier slow ones, so that the outliers of a busy member do not add up. */
-    private synchronized void add(String member, long nanos) {
-        long now = clocks.nanos().getAsLong();
+    private synchronized void add(String member, long nanos, long now) {
+        if (nanos <= 0 && byMember.isEmpty()) {
+            return;
+        }
         long total = byMember.getOrDefault(member, new Excess(0, now)).at(now) + nanos;
         if (total > TOLERATED_NANOS) {
             offenders.executedSlowly(member);

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * The transactions that peers have delivered in the last seconds, by name. A compact proposal overtakes their admission, and would
+ * The transactions that peers have delivered in the last seconds and that are not final, by name. A compact proposal overtakes their admission, and would
  * otherwise have them sent again (consensus.md, Compact proposals). They are not verified. When there is no room, the sender that
  * holds the most loses its oldest. Thread-safe.
  */
@@ -32,10 +32,23 @@ final class ReceivedTransactions {
     private final Map<Hash, Copies> byName = new LinkedHashMap<>();
     private long nextNumber;
 
-    private record Batch(List<Transaction> transactions, long arrivedAt, Lease lease) {}
+    private static final class Batch {
 
-    /** The copies are counted, so that a sender cannot remove another's by losing its own. */
-    private record Copies(Transaction transaction, int count) {}
+        private final List<Transaction> transactions;
+        private final long arrivedAt;
+        private final Lease lease;
+        private int finalCount;
+
+        Batch(List<Transaction> transactions, long arrivedAt, Lease lease) {
+
+            this.transactions = transactions;
+            this.arrivedAt = arrivedAt;
+            this.lease = lease;
+        }
+    }
+
+    /** The copies are counted, so that a sender cannot remove another's by losing its own. {@code first} is the number of a message. */
+    private record Copies(Transaction transaction, long first, int count) {}
 
     ReceivedTransactions(LongSupplier nanos) {
         this.nanos = nanos;
@@ -54,8 +67,8 @@ final class ReceivedTransactions {
                         for (Transaction transaction : message.transactions()) {
                             byName.merge(
                                     transaction.leafHash(),
-                                    new Copies(transaction, 1),
-                                    (held, one) -> new Copies(held.transaction(), held.count() + 1));
+                                    new Copies(transaction, number, 1),
+                                    (held, one) -> new Copies(held.transaction(), held.first(), held.count() + 1));
                         }
                     });
         }
@@ -73,10 +86,22 @@ final class ReceivedTransactions {
         return found;
     }
 
+    /** Forgets final transactions. The garbage collector would otherwise copy each of them several times. */
+    synchronized void finalized(List<Transaction> transactions) {
+        for (Transaction transaction : transactions) {
+            Copies copies = byName.remove(transaction.leafHash());
+            Batch batch = copies == null ? null : batches.get(copies.first());
+            if (copies != null && batch != null && ++batch.finalCount == batch.transactions.size()) {
+                batches.remove(copies.first());
+                batch.lease.close();
+            }
+        }
+    }
+
     synchronized void dropOld() {
         while (!batches.isEmpty()) {
             Map.Entry<Long, Batch> oldest = batches.entrySet().iterator().next();
-            if (nanos.getAsLong() - oldest.getValue().arrivedAt() <= MAX_AGE_NANOS) {
+            if (nanos.getAsLong() - oldest.getValue().arrivedAt <= MAX_AGE_NANOS) {
                 return;
             }
             remove(oldest.getKey());
@@ -86,11 +111,13 @@ final class ReceivedTransactions {
     private void remove(long number) {
         Batch batch = batches.remove(number);
         if (batch != null) {
-            batch.lease().close();
-            for (Transaction transaction : batch.transactions()) {
+            batch.lease.close();
+            for (Transaction transaction : batch.transactions) {
                 byName.computeIfPresent(
                         transaction.leafHash(),
-                        (name, held) -> held.count() > 1 ? new Copies(held.transaction(), held.count() - 1) : null);
+                        (name, held) -> held.count() > 1
+                                ? new Copies(held.transaction(), held.first(), held.count() - 1)
+                                : null);
             }
         }
     }

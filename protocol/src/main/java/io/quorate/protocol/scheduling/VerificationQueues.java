@@ -12,6 +12,7 @@ import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.limits.Scheduler;
 import io.quorate.protocol.limits.Slice;
 import io.quorate.protocol.port.BlockVerifier;
+import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
@@ -301,6 +302,12 @@ public final class VerificationQueues implements BlockVerifier {
 
     private boolean isSliceOver(long begin) {
         return limits.nanos() - begin >= Slice.NANOS;
+    }
+
+    /** Forgets what was kept for the transactions of a final block. */
+    public void finalized(Block block) {
+        ingress.finalized(block);
+        recent.finalized(block.transactions());
     }
 
     /** Queues the held messages again. Call this when an epoch has begun; it verifies nothing on the calling thread. */

@@ -40,6 +40,18 @@ class ReceivedTransactionsTest {
     }
 
     @Test
+    void finalTransactionsTakeNoRoom() {
+        Transaction pending = deliver("bob", 0);
+        for (int salt = 1; salt < 100; salt++) {
+            Transaction transaction = deliver("bob", salt);
+            received.finalized(List.of(transaction));
+            assertThat(holds(transaction)).isFalse();
+        }
+
+        assertThat(holds(pending)).isTrue();
+    }
+
+    @Test
     void transactionsAreForgottenAfterTwoSeconds() {
         Transaction transaction = deliver("bob", 0);
         nanos += 2_000_000_001L;

@@ -28,7 +28,6 @@ public final class VerifierPool implements Observer, AutoCloseable {
     /** A copy of a pending transaction adds nothing to the chain, so its price is divided by this. */
     private static final int KNOWN_DISCOUNT = 8;
 
-    private final Ingress ingress;
     private final RangeServer ranges;
     private final VerificationQueues queues;
     private final SeenTransactions pooled = new SeenTransactions(SeenTransactions.CAPACITY);
@@ -37,7 +36,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
     /** @param isValidator whether this node is one of the current set */
     public VerifierPool(
             Ingress ingress, RangeServer ranges, Inbox inbox, PeerLimits limits, BooleanSupplier isValidator) {
-        this.ingress = ingress;
+
         this.ranges = ranges;
         this.queues = new VerificationQueues(
                 ingress,
@@ -82,7 +81,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
             List<TransactionResult> results,
             List<Application.Event> events,
             Optional<Certificate> certificate) {
-        ingress.finalized(block);
+        queues.finalized(block);
     }
 
     @Override

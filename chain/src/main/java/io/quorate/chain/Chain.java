@@ -57,7 +57,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -394,7 +394,8 @@ public final class Chain implements Application {
         if (transaction.size() > Transaction.MAX_BYTES
                 && (transaction.size() > rules.verifier().maxEvidenceBytes()
                         // Only evidence passes, whatever the modules.
-                        || check(modules.newest(), transaction, operation -> {}).isPresent())) {
+                        || check(modules.newest(), transaction, (module, call) -> {})
+                                .isPresent())) {
             return Optional.of(tooLong(transaction));
         }
         return Optional.empty();
@@ -530,16 +531,17 @@ public final class Chain implements Application {
                 .toList();
     }
 
-    /** Checks the operations without state, and passes on those that are valid. */
-    private Optional<Rejection> check(Router router, Transaction transaction, Consumer<ChainProto.Operation> valid) {
+    /** Checks the operations without state, and passes on those that are valid, with the names of their modules. */
+    private Optional<Rejection> check(Router router, Transaction transaction, BiConsumer<String, Router.Call> valid) {
         if (transaction.size() > Transaction.MAX_BYTES && !isEvidence(transaction)) {
             return Optional.of(tooLong(transaction));
         }
         try {
             for (byte[] bytes : transaction.operations()) {
                 ChainProto.Operation operation = Operation.envelope(bytes);
-                router.decode(operation, transaction.operations().size() == 1);
-                valid.accept(operation);
+                valid.accept(
+                        operation.getModule(),
+                        router.decode(operation, transaction.operations().size() == 1));
             }
             return Optional.empty();
         } catch (IllegalArgumentException e) {
@@ -566,18 +568,18 @@ public final class Chain implements Application {
 
     private Optional<Rejection> checkAdmission(Senders senders, BlockTime time, Transaction transaction) {
         ReadableState last = senders.state();
-        // The modules are looked up each time, because classes that a fault has left unusable are loaded anew.
-        Optional<Router> found = modules.of(last);
+        // Classes that a fault has left unusable are loaded anew.
+        Optional<Router> found = senders.modules().filter(modules::isLoaded).or(() -> modules.of(last));
         if (found.isEmpty()) {
             return Optional.of(missingModule(last));
         }
         Router router = found.get();
-        Map<String, List<ByteString>> calls = new LinkedHashMap<>();
+        Map<String, List<Router.Call>> calls = new LinkedHashMap<>();
         Optional<Rejection> invalid = check(
                 router,
                 transaction,
-                operation -> calls.computeIfAbsent(operation.getModule(), name -> new ArrayList<>())
-                        .add(operation.getCall()));
+                (module, call) ->
+                        calls.computeIfAbsent(module, name -> new ArrayList<>()).add(call));
         if (invalid.isPresent()) {
             // A malformed transaction is refused here. In a block it would only fail, but every node would have to
             // store it.

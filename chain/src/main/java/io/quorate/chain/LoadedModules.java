@@ -54,6 +54,11 @@ final class LoadedModules {
         return cached(current, digest);
     }
 
+    boolean isCached(Router router) {
+        Cached cached = current.cached;
+        return cached != null && cached.router().equals(router);
+    }
+
     private static Optional<Router> cached(Generation generation, ByteString digest) {
         return Optional.ofNullable(generation.cached)
                 .filter(cached -> cached.revision().digest().equals(digest))

@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Message;
 import com.google.protobuf.WireFormat;
+import io.quorate.chain.members.Sender;
+import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
@@ -11,6 +13,7 @@ import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.RejectedException;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.staking.ChainRules;
+import io.quorate.chain.state.OnlyOperation;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.store.TableReader;
 import io.quorate.chain.store.TableStore;
@@ -20,8 +23,8 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
+import io.quorate.protocol.types.Transaction;
 import java.io.IOException;
-import java.util.AbstractList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -94,22 +97,36 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
             }
             throw unexpected("check", e);
         }
-        return (scope, block, transaction, sender) -> run(scope, "execute", () -> {
-            R result = module.execute(new ModuleContexts.OfCall(this, scope, block, transaction, sender), call);
+        return new Checked<>(this, call);
+    }
+
+    /** A call that its module has decoded and checked. */
+    record Checked<C extends Message>(ModuleHost<?, C, ?, ?> host, C call) implements Router.Call {
+        @Override
+        public byte[] execute(ExecutionScope scope, BlockContext block, Transaction transaction, Sender.Active sender) {
+            return host.execute(scope, new ModuleContexts.OfCall(host, scope, block, transaction, sender), call);
+        }
+    }
+
+    private byte[] execute(ExecutionScope scope, CallContext context, C call) {
+        return run(scope, "execute", () -> {
+            R result = module.execute(context, call);
             return Result.of(schema.name(), Objects.requireNonNull(result, "execute returned null"))
                     .encode();
         });
     }
 
     /**
-     * Whether an operation is a prepaid call of this module. It runs no code of the module, and reads only the framing.
+     * Whether a transaction is one prepaid call of this module. It runs no code of the module, and reads only the framing.
      */
-    boolean isPrepaid(byte[] operation) {
-        if (prepaidCalls.isEmpty() || !Operation.isFor(schema.name(), operation)) {
+    boolean isPrepaid(Transaction transaction) {
+        if (prepaidCalls.isEmpty() || !OnlyOperation.isFor(schema.name(), transaction)) {
             return false;
         }
         try {
-            CodedInputStream call = Operation.envelope(operation).getCall().newCodedInput();
+            CodedInputStream call = Operation.envelope(transaction.operations().get(0))
+                    .getCall()
+                    .newCodedInput();
             int tag = call.readTag();
             return prepaidCalls.contains(WireFormat.getTagFieldNumber(tag)) && call.skipField(tag) && call.isAtEnd();
         } catch (IOException | IllegalArgumentException malformed) {
@@ -117,20 +134,10 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
         }
     }
 
-    /** Asks the module about the checked calls of a transaction. */
-    void admit(ExecutionScope scope, BlockTime time, List<ByteString> encoded) {
-        // Most modules never look at the calls, so they are decoded on access.
-        List<C> calls = new AbstractList<>() {
-            @Override
-            public C get(int index) {
-                return Encoding.decodeStrictly(schema.call(), encoded.get(index));
-            }
-
-            @Override
-            public int size() {
-                return encoded.size();
-            }
-        };
+    /** Asks the module about the calls of a transaction that it has {@linkplain #decode decoded}. */
+    @SuppressWarnings("unchecked") // they are messages of its type
+    void admit(ExecutionScope scope, BlockTime time, List<Router.Call> checked) {
+        List<C> calls = checked.stream().map(each -> ((Checked<C>) each).call()).toList();
         run(scope, "admit", () -> {
             module.admit(new TableReader(scope.state()), time, calls);
             return true;

@@ -70,6 +70,11 @@ final class ModuleVersions {
         return inForce(reading, state);
     }
 
+    /** Whether a result of {@link #of} is known to be still usable, so that the state need not be read again. */
+    boolean isLoaded(Router router) {
+        return reading.isCached(router);
+    }
+
     /** The modules in force, to execute a block; empty if this node lacks one. */
     Optional<Router> forBlock(ReadableState state) {
         return inForce(executing, state);

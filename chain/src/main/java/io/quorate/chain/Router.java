@@ -121,9 +121,9 @@ final class Router implements ModuleChecks {
         return Optional.ofNullable(hosts.get(module));
     }
 
-    boolean isPrepaid(byte[] operation) {
+    boolean isPrepaid(Transaction transaction) {
         for (ModuleHost<?, ?, ?, ?> host : hosts.values()) {
-            if (host.isPrepaid(operation)) {
+            if (host.isPrepaid(transaction)) {
                 return true;
             }
         }

@@ -5,15 +5,14 @@ import io.quorate.chain.governance.InstanceKeyRules;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
 import io.quorate.chain.module.FailureReason;
-import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.RejectedException;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.StakingCalls;
+import io.quorate.chain.state.OnlyOperation;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.types.Transaction;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Decides which transactions a key may send, and whose share they use. It does not look at signatures. */
 final class SenderRights {
@@ -39,32 +38,28 @@ final class SenderRights {
         return sender.has(Role.OPERATOR)
                 || sender.has(Role.INSTANCE)
                 || transaction.operations().isEmpty()
-                || isAlone(Governance.MODULE, transaction)
+                || OnlyOperation.isFor(Governance.MODULE, transaction)
                 || SubmitEvidence.isAloneIn(transaction)
-                || (sender.has(Role.OWNER) && isAlone(StakingCalls.MODULE, transaction));
+                || (sender.has(Role.OWNER) && OnlyOperation.isFor(StakingCalls.MODULE, transaction));
     }
 
     /**
      * Decides whether a member's transaction takes the reserved lane, where nothing else can crowd it out.
      *
-     * @param isPrepaid whether an operation is a prepaid call of a module
+     * @param modules those in force; empty if this node lacks one
      */
-    static Share.Kind kind(Sender sender, Transaction transaction, Predicate<byte[]> isPrepaid) {
+    static Share.Kind kind(Sender sender, Transaction transaction, Optional<Router> modules) {
         // An instance key, the likeliest to leak, must not fill the lane that its revocation takes.
         if (sender.has(Role.INSTANCE) || transaction.operations().size() != 1) {
             return Share.Kind.GENERAL;
         }
-        byte[] operation = transaction.operations().get(0);
-        if (Operation.isFor(Governance.MODULE, operation)
-                || Operation.isFor(SubmitEvidence.MODULE, operation)
-                || InstanceKeyRules.isRevocation(operation)) {
+        if (OnlyOperation.isFor(Governance.MODULE, transaction)
+                || SubmitEvidence.isAloneIn(transaction)
+                || (OnlyOperation.isFor(Members.MODULE, transaction)
+                        && InstanceKeyRules.isRevocation(
+                                transaction.operations().get(0)))) {
             return Share.Kind.GOVERNANCE;
         }
-        return isPrepaid.test(operation) ? Share.Kind.PREPAID : Share.Kind.GENERAL;
-    }
-
-    private static boolean isAlone(String module, Transaction transaction) {
-        return transaction.operations().size() == 1
-                && Operation.isFor(module, transaction.operations().get(0));
+        return modules.isPresent() && modules.get().isPrepaid(transaction) ? Share.Kind.PREPAID : Share.Kind.GENERAL;
     }
 }

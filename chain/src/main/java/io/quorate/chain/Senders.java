@@ -40,6 +40,11 @@ final class Senders {
         this.state = state;
     }
 
+    /** Returns the modules that were in force when this object was made. */
+    Optional<Router> modules() {
+        return modules;
+    }
+
     ReadableState state() {
         return state;
     }
@@ -56,11 +61,7 @@ final class Senders {
     }
 
     Share.Kind kind(Transaction transaction) {
-        return SenderRights.kind(
-                get(transaction.sender()),
-                transaction,
-                operation ->
-                        modules.filter(router -> router.isPrepaid(operation)).isPresent());
+        return SenderRights.kind(get(transaction.sender()), transaction, modules);
     }
 
     /** The sender after some changes of this state, which may have revoked it or changed its member. */

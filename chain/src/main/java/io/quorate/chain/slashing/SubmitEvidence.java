@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.StakingProto;
+import io.quorate.chain.state.OnlyOperation;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Transaction;
@@ -16,8 +17,7 @@ public record SubmitEvidence(Evidence evidence) implements Operation {
 
     /** Whether a transaction is one such call. This is cheap; the call may be malformed. */
     public static boolean isAloneIn(Transaction transaction) {
-        return transaction.operations().size() == 1
-                && Operation.isFor(MODULE, transaction.operations().get(0));
+        return OnlyOperation.isFor(MODULE, transaction);
     }
 
     /**

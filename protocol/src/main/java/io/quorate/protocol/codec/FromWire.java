@@ -89,9 +89,7 @@ final class FromWire {
     }
 
     static List<Transaction> transactions(List<ByteString> wire) {
-        return wire.stream()
-                .map(transaction -> Transaction.fromBytes(transaction.toByteArray()))
-                .toList();
+        return wire.stream().map(Transaction::fromField).toList();
     }
 
     static BlockProposal proposal(Wire.Proposal wire) {

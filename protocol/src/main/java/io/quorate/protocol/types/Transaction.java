@@ -110,10 +110,19 @@ public final class Transaction {
      * @throws IllegalArgumentException if it is malformed, not canonical or over a limit
      */
     public static Transaction fromBytes(byte[] bytes) {
+        return owning(bytes.clone());
+    }
+
+    /** Does the same for the content of a Protobuf field. */
+    public static Transaction fromField(ByteString bytes) {
+        return owning(bytes.toByteArray());
+    }
+
+    private static Transaction owning(byte[] bytes) {
         if (bytes.length > MAX_EVIDENCE_BYTES) {
             throw tooLong(bytes, MAX_EVIDENCE_BYTES);
         }
-        return new Transaction(bytes.clone());
+        return new Transaction(bytes);
     }
 
     /** A key is Ed25519's, or longer than an address, so that no key is mistaken for the address of another. */
@@ -154,13 +163,18 @@ public final class Transaction {
 
         @Override
         public byte[] get(int index) {
+            return start(index, Integer.MAX_VALUE);
+        }
+
+        byte[] start(int index, int maxBytes) {
             // The last byte of a length prefix is the first whose highest bit is clear.
             int lastOfPrefix = offsets[index];
             while (whole[lastOfPrefix] < 0) {
                 lastOfPrefix++;
             }
-            return Arrays.copyOfRange(
-                    whole, lastOfPrefix + 1, index + 1 < offsets.length ? offsets[index + 1] - TAG_BYTES : bodyEnd);
+            int from = lastOfPrefix + 1;
+            int end = index + 1 < offsets.length ? offsets[index + 1] - TAG_BYTES : bodyEnd;
+            return Arrays.copyOfRange(whole, from, from + Math.min(maxBytes, end - from));
         }
 
         @Override
@@ -193,7 +207,8 @@ public final class Transaction {
 
         /** What the sender must sign: domain tag and body. */
         public byte[] signingBytes() {
-            return concat(SIGNING_DOMAIN, body().toByteArray());
+            byte[] body = body().toByteArray();
+            return toSign(body, 0, body.length);
         }
 
         /**
@@ -210,14 +225,10 @@ public final class Transaction {
         }
     }
 
-    private static byte[] concat(byte[] first, byte[] second) {
-        byte[] joined = Arrays.copyOf(first, first.length + second.length);
-        System.arraycopy(second, 0, joined, first.length, second.length);
+    private static byte[] toSign(byte[] bytes, int bodyStart, int bodyEnd) {
+        byte[] joined = Arrays.copyOf(SIGNING_DOMAIN, SIGNING_DOMAIN.length + bodyEnd - bodyStart);
+        System.arraycopy(bytes, bodyStart, joined, SIGNING_DOMAIN.length, bodyEnd - bodyStart);
         return joined;
-    }
-
-    private byte[] body() {
-        return Arrays.copyOfRange(bytes, bodyStart, bodyEnd);
     }
 
     /** All bytes, signature included. The array is shared for speed: never change it. */
@@ -238,7 +249,7 @@ public final class Transaction {
 
     /** What the sender signed: domain tag and body. */
     public byte[] signingBytes() {
-        return concat(SIGNING_DOMAIN, body());
+        return toSign(bytes, bodyStart, bodyEnd);
     }
 
     /** The sender's signature. */
@@ -284,6 +295,11 @@ public final class Transaction {
     /** Each an encoded {@code quorate.chain.Operation} of {@code chain.proto}. Every {@code get} makes a copy. */
     public List<byte[]> operations() {
         return operations;
+    }
+
+    /** Returns the first bytes of the only operation, without copying the rest; none if there are several operations, or none. */
+    public byte[] startOfOnlyOperation(int maxBytes) {
+        return operations.size() == 1 ? operations.start(0, maxBytes) : new byte[0];
     }
 
     /** The hash of the signed bytes. */

@@ -4,6 +4,7 @@ import io.quorate.node.health.HealthMonitor;
 import io.quorate.node.health.Progress;
 import io.quorate.node.runtime.clients.BacklogLimit;
 import io.quorate.node.runtime.clients.BlockCache;
+import io.quorate.node.runtime.clients.ClientBatches;
 import io.quorate.node.runtime.clients.FinalityWaiters;
 import io.quorate.node.runtime.clients.TransactionIntake;
 import io.quorate.node.runtime.core.Published;
@@ -31,7 +32,10 @@ final class ClientWiring {
                 System::nanoTime);
         this.intake = new TransactionIntake(
                 execution.verifier,
-                node.inbox,
+                new ClientBatches(
+                        node.inbox,
+                        events.delayed(ClientBatches.DELAY),
+                        () -> published.snapshot().pendingTransactions()),
                 events.executor(),
                 (transaction, queued) -> backlog.check(
                         queued,

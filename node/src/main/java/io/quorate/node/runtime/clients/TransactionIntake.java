@@ -1,12 +1,10 @@
 package io.quorate.node.runtime.clients;
 
-import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.TransactionCheck;
 import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.Observer;
-import io.quorate.protocol.scheduling.Inbox;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
@@ -48,36 +46,25 @@ public final class TransactionIntake implements Observer {
             RejectionCode.MEMPOOL_FULL.name(), RejectionCode.TOO_MANY_PENDING.name(), RejectionCode.OVERLOADED.name());
 
     private final Verifier verifier;
-    private final Inbox inbox;
+    private final ClientBatches batches;
     private final Executor executor;
     private final Limit full;
     private final TransactionCheck checks;
     private final InstantSource clock;
     private final BooleanSupplier leftBehind;
     private final Predicate<TransactionId> done;
-    private final ConcurrentHashMap<TransactionId, Waiting> waiting = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<TransactionId, CompletableFuture<Optional<Rejection>>> waiting =
+            new ConcurrentHashMap<>();
 
     private final QueuedTransactions queued = new QueuedTransactions();
+
+    /** The answers that the next task of the executor gives. Guarded by itself. */
+    private final List<Runnable> answers = new ArrayList<>();
 
     /** Decides whether the backlog is full for a transaction. */
     public interface Limit {
         /** Refuses it if it would wait too long. The weight {@code queued} comes before it on its way to the mempool. */
         Optional<Rejection> check(Transaction transaction, int queued);
-    }
-
-    private record Waiting(CompletableFuture<Optional<Rejection>> result, Group group) {}
-
-    /** Transactions that were submitted together. They are answered together, which wakes a thread only once. */
-    private final class Group {
-        private final List<Transaction> transactions = new ArrayList<>();
-        private final List<Runnable> answers = new ArrayList<>();
-
-        synchronized void answer(Runnable answer) {
-            answers.add(answer);
-            if (answers.size() == transactions.size()) {
-                executor.execute(() -> answers.forEach(Runnable::run));
-            }
-        }
     }
 
     /**
@@ -88,7 +75,7 @@ public final class TransactionIntake implements Observer {
      */
     public TransactionIntake(
             Verifier verifier,
-            Inbox inbox,
+            ClientBatches batches,
             Executor executor,
             Limit full,
             TransactionCheck checks,
@@ -96,7 +83,7 @@ public final class TransactionIntake implements Observer {
             BooleanSupplier leftBehind,
             Predicate<TransactionId> done) {
         this.verifier = verifier;
-        this.inbox = inbox;
+        this.batches = batches;
         this.executor = executor;
         this.full = full;
         this.checks = checks;
@@ -111,22 +98,23 @@ public final class TransactionIntake implements Observer {
     }
 
     /**
-     * Submits a group of transactions, as one input of the replica. The results are in the same order. The calling
+     * Submits a group of transactions, which reach the replica together. The results are in the same order. The calling
      * thread verifies them, so that the time is charged to the client.
      */
     public List<CompletableFuture<Optional<Rejection>>> submit(List<Transaction> transactions) {
         BlockTime now = new BlockTime(clock.millis());
         // Read the store before adding entries, so that a failed read leaves none behind.
-        List<Optional<CompletableFuture<Optional<Rejection>>>> early =
-                transactions.stream().map(each -> answerUnverified(each, now)).toList();
-        Group fresh = new Group();
-        List<CompletableFuture<Optional<Rejection>>> answers = new ArrayList<>();
-        for (int i = 0; i < transactions.size(); i++) {
-            Transaction transaction = transactions.get(i);
-            answers.add(early.get(i).orElseGet(() -> admit(transaction, fresh)));
+        List<Optional<CompletableFuture<Optional<Rejection>>>> early = new ArrayList<>(transactions.size());
+        for (Transaction transaction : transactions) {
+            early.add(answerUnverified(transaction, now));
         }
-        check(fresh.transactions);
-        return answers;
+        List<Transaction> fresh = new ArrayList<>(transactions.size());
+        List<CompletableFuture<Optional<Rejection>>> results = new ArrayList<>(transactions.size());
+        for (int i = 0; i < transactions.size(); i++) {
+            results.add(early.get(i).isPresent() ? early.get(i).get() : admit(transactions.get(i), fresh));
+        }
+        check(fresh);
+        return results;
     }
 
     /** Refuses a transaction for which the backlog is full. This is cheap. */
@@ -144,13 +132,13 @@ public final class TransactionIntake implements Observer {
                 why -> CompletableFuture.completedFuture(done.test(transaction.id()) ? Optional.empty() : rejection));
     }
 
-    private CompletableFuture<Optional<Rejection>> admit(Transaction transaction, Group fresh) {
+    private CompletableFuture<Optional<Rejection>> admit(Transaction transaction, List<Transaction> fresh) {
         CompletableFuture<Optional<Rejection>> result = new CompletableFuture<>();
-        Waiting other = waiting.putIfAbsent(transaction.id(), new Waiting(result, fresh));
+        CompletableFuture<Optional<Rejection>> other = waiting.putIfAbsent(transaction.id(), result);
         if (other != null) {
-            return other.result().copy();
+            return other.copy();
         }
-        fresh.transactions.add(transaction);
+        fresh.add(transaction);
         return result.copy();
     }
 
@@ -179,8 +167,8 @@ public final class TransactionIntake implements Observer {
             }
         }
         valid.forEach(verified -> queued.add(verified.value()));
-        if (!valid.isEmpty() && !inbox.submit(new Input.Submitted(valid))) {
-            valid.forEach(verified -> complete(verified.value().id(), Optional.of(OVERLOADED)));
+        if (!valid.isEmpty()) {
+            batches.add(valid, () -> valid.forEach(each -> complete(each.value().id(), Optional.of(OVERLOADED))));
         }
     }
 
@@ -191,13 +179,26 @@ public final class TransactionIntake implements Observer {
 
     private void complete(TransactionId id, Optional<Rejection> rejection) {
         queued.remove(id);
-        Waiting one = waiting.remove(id);
-        if (one != null) {
-            if (rejection.isPresent()) {
-                // A refusal does not wait for the others.
-                executor.execute(() -> one.result().complete(rejection));
-            }
-            one.group().answer(() -> one.result().complete(rejection));
+        CompletableFuture<Optional<Rejection>> result = waiting.remove(id);
+        if (result == null) {
+            return;
         }
+        boolean isFirst;
+        synchronized (answers) {
+            isFirst = answers.isEmpty();
+            answers.add(() -> result.complete(rejection));
+        }
+        if (isFirst) {
+            executor.execute(this::answerAll);
+        }
+    }
+
+    private void answerAll() {
+        List<Runnable> all;
+        synchronized (answers) {
+            all = List.copyOf(answers);
+            answers.clear();
+        }
+        all.forEach(Runnable::run);
     }
 }

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +46,9 @@ class TransactionIntakeTest {
             SignatureSchemes.ed25519(),
             new SeenTransactions(SeenTransactions.CAPACITY));
     private final Inbox inbox = new Inbox(new LimitTree(Clocks.system()));
+    private final List<Runnable> delayed = new ArrayList<>();
+    private int pending;
+    private final ClientBatches batches = new ClientBatches(inbox, delayed::add, () -> pending);
     private final List<TransactionId> located = new ArrayList<>();
     private boolean full;
     private int maxQueued = Integer.MAX_VALUE;
@@ -57,7 +61,7 @@ class TransactionIntakeTest {
         Set<TransactionId> ids = Stream.of(done).map(Transaction::id).collect(Collectors.toSet());
         return new TransactionIntake(
                 verifier,
-                inbox,
+                batches,
                 Runnable::run,
                 (any, queued) -> Optional.of(BacklogLimit.FULL).filter(refusal -> full || queued >= maxQueued),
                 checks(ids),
@@ -173,7 +177,7 @@ class TransactionIntakeTest {
         Verifier failing = new Verifier(CHAIN, SignatureSchemes.ed25519(), SignatureSchemes.ed25519(), broken);
         TransactionIntake transactionIntake = new TransactionIntake(
                 failing,
-                inbox,
+                batches,
                 Runnable::run,
                 (any, queued) -> Optional.empty(),
                 checks(Set.of()),
@@ -212,6 +216,53 @@ class TransactionIntakeTest {
         assertThat(answers.get(0)).isCompletedWithValue(Optional.empty());
         assertThat(answers.get(4)).as("a duplicate in the group").isCompletedWithValue(Optional.empty());
         assertThat(answers.get(2)).isCompletedWithValue(Optional.of(new Rejection("EXPIRED", "late")));
+    }
+
+    @Test
+    void underLoadTheTransactionsOfSeveralCallsAreOneInputInTheirOrder() throws Exception {
+        pending = ClientBatches.MIN_PENDING;
+        TransactionIntake intake = intake();
+        intake.submit(List.of(transaction(1)));
+        intake.submit(List.of(transaction(2), transaction(3)));
+        assertThat(inbox.isEmpty()).isTrue();
+
+        assertThat(delayed).hasSize(1);
+        delayed.remove(0).run();
+
+        assertThat(nextInput()).containsExactly(transaction(1), transaction(2), transaction(3));
+    }
+
+    @Test
+    void whenTheLoadEndsNoTransactionOvertakesThoseThatWait() throws Exception {
+        pending = ClientBatches.MIN_PENDING;
+        TransactionIntake intake = intake();
+        intake.submit(List.of(transaction(1)));
+
+        pending = 0;
+        intake.submit(List.of(transaction(2)));
+
+        assertThat(nextInput()).containsExactly(transaction(1), transaction(2));
+        delayed.remove(0).run();
+        assertThat(inbox.isEmpty()).isTrue();
+    }
+
+    @Test
+    void aBatchIsNoLongerThanAStepAndSplitsNoGroup() throws Exception {
+        pending = ClientBatches.MIN_PENDING;
+        TransactionIntake intake = intake();
+        intake.submit(LongStream.range(1, Inbox.BULK_PER_STEP)
+                .mapToObj(salt -> transaction(salt))
+                .toList());
+        intake.submit(List.of(transaction(-1), transaction(-2)));
+
+        assertThat(nextInput()).hasSize(Inbox.BULK_PER_STEP - 1);
+        delayed.remove(0).run();
+        assertThat(nextInput()).containsExactly(transaction(-1), transaction(-2));
+    }
+
+    private List<Transaction> nextInput() throws Exception {
+        return ((Input.Submitted) Inboxes.next(inbox))
+                .transactions().stream().map(Verified::value).toList();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.quorate.network.http;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -13,6 +14,7 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -24,7 +26,6 @@ import io.netty.handler.codec.http.websocketx.WebSocketFrameDecoder;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
 import io.netty.handler.codec.http.websocketx.WebSocketVersion;
-import io.netty.util.concurrent.ScheduledFuture;
 import io.quorate.network.limits.ReadThrottle;
 import io.quorate.network.transport.Origin;
 import io.quorate.protocol.limits.Capacity;
@@ -36,7 +37,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -89,7 +89,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     /** The memory of the body and of a long request line, in the scope of the current request. */
     private Lease share;
 
-    private @Nullable ScheduledFuture<?> deadline;
+    private final Deadline deadline = new Deadline();
 
     HttpConnection(
             HttpLimits limits,
@@ -126,15 +126,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        setDeadline(context, limits.requestTimeout());
+        deadline.set(context, limits.requestTimeout());
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         discardBody();
-        if (deadline != null) {
-            deadline.cancel(false);
-        }
+        deadline.cancel();
     }
 
     @Override
@@ -171,7 +169,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                 local.getAddress(),
                 from);
         head = requestHead;
-        setDeadline(context, extended(limits.requestTimeout(), requestHead));
+        deadline.set(context, extended(limits.requestTimeout(), requestHead));
         ResourceScope scope = service.scope(requestHead);
         slot.use(scope);
         share.close();
@@ -216,9 +214,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             refuse(context, busy());
             return;
         }
-        byte[] bytes = new byte[length];
-        part.readBytes(bytes);
-        body.writeBytes(bytes);
+        body.writeBytes(ByteBufUtil.getBytes(part));
         if (content instanceof LastHttpContent && head != null) {
             Optional<SocketService> socket = isWebSocketUpgrade(head) ? service.socket(head) : Optional.empty();
             if (socket.isPresent()) {
@@ -255,9 +251,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             return;
         }
         discardBody();
-        if (deadline != null) {
-            deadline.cancel(false);
-        }
+        deadline.cancel();
         FullHttpRequest request = new DefaultFullHttpRequest(
                 HttpVersion.HTTP_1_1, requestHead.method(), requestHead.path(), Unpooled.EMPTY_BUFFER);
         request.headers().set(requestHead.headers());
@@ -290,7 +284,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private void serve(ChannelHandlerContext context, HttpHead requestHead) {
         state = State.RESPONDING;
         ReadThrottle.want(context.channel(), false);
-        setDeadline(context, extended(limits.responseTimeout(), requestHead));
+        deadline.set(context, extended(limits.responseTimeout(), requestHead));
         byte[] bytes = body.toByteArray();
         body = new ByteArrayOutputStream(0);
         // The body counts against the budget until the service is done, even if the client disconnects before.
@@ -298,11 +292,12 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         share = buffers.open(share.scope(), FREE_BYTES);
         // A call may outlive its connection. No budget counts the headers, so the call must not keep them.
         head = null;
-        String request = requestHead.method() + " " + requestHead.path();
+        HttpMethod method = requestHead.method();
+        String path = requestHead.path();
         var unused = service.serve(requestHead, bytes).whenComplete((answer, failure) -> {
             HttpAnswer sent = answer;
             if (sent == null) {
-                LOG.error("{} failed", request, failure);
+                LOG.error("{} {} failed", method, path, failure);
                 sent = HttpAnswer.text(HttpResponseStatus.INTERNAL_SERVER_ERROR, "internal server error");
             }
             HttpAnswer done = sent;
@@ -310,7 +305,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             try {
                 context.executor().execute(() -> ReadThrottle.charged(context.channel(), () -> write(context, done)));
             } catch (RejectedExecutionException e) {
-                LOG.debug("server closed before {} was answered", request);
+                LOG.debug("server closed before {} {} was answered", method, path);
                 done.finished().run();
             }
         });
@@ -330,7 +325,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             }
             state = State.IDLE;
             slot.mark(Lease.State.IDLE);
-            setDeadline(context, limits.idleTimeout());
+            deadline.set(context, limits.idleTimeout());
             ReadThrottle.want(context.channel(), true);
         });
     }
@@ -338,7 +333,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private void refuse(ChannelHandlerContext context, HttpAnswer answer) {
         discardBody();
         state = State.DRAINING;
-        setDeadline(context, DRAIN_TIMEOUT);
+        deadline.set(context, DRAIN_TIMEOUT);
         var unused = context.writeAndFlush(response(answer, false)).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
     }
 
@@ -367,14 +362,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private static void close(ChannelHandlerContext context) {
         var unused = context.close();
-    }
-
-    /** Closes the connection after this time; replaces the previous deadline. */
-    private void setDeadline(ChannelHandlerContext context, Duration time) {
-        if (deadline != null) {
-            deadline.cancel(false);
-        }
-        deadline = context.executor().schedule(() -> close(context), time.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -43,7 +43,7 @@ public record Arguments(ObjectNode values, Caller caller, CallBatch batch) {
             }
         } else {
             for (Map.Entry<String, JsonNode> field : params.properties()) {
-                if (declared.stream().noneMatch(parameter -> parameter.name().equals(field.getKey()))) {
+                if (!isDeclared(declared, field.getKey())) {
                     throw unknown(method, field.getKey());
                 }
                 values.set(field.getKey(), field.getValue());
@@ -62,6 +62,15 @@ public record Arguments(ObjectNode values, Caller caller, CallBatch batch) {
             }
         }
         return new Arguments(values, caller, callBatch);
+    }
+
+    private static boolean isDeclared(List<Parameter> declared, String name) {
+        for (Parameter parameter : declared) {
+            if (parameter.name().equals(name)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static RpcException unknown(RpcMethod method, String name) {

@@ -15,6 +15,7 @@ import io.quorate.node.rpc.access.Tokens;
 import io.quorate.protocol.limits.ResourceScope;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -147,16 +148,20 @@ final class AccessPolicy {
      * histories.
      */
     private static List<String> secrets(HttpHead head) {
-        Stream<String> headers = head.headers().getAll(HttpHeaderNames.AUTHORIZATION).stream()
-                .filter(value -> value.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
-                .map(value -> value.substring(SCHEME.length()));
-        Stream<String> protocols = head.headers().getAll(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL).stream()
-                .filter(any -> head.method().equals(HttpMethod.GET))
-                .flatMap(names -> Stream.of(names.split(",", -1)))
-                .map(String::strip)
-                .filter(protocol -> protocol.startsWith(BEARER))
-                .map(protocol -> decoded(protocol.substring(BEARER.length())));
-        return Stream.concat(headers, protocols).toList();
+        List<String> secrets = new ArrayList<>(1);
+        for (String value : head.headers().getAll(HttpHeaderNames.AUTHORIZATION)) {
+            if (value.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
+                secrets.add(value.substring(SCHEME.length()));
+            }
+        }
+        if (head.method().equals(HttpMethod.GET)) {
+            head.headers().getAll(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL).stream()
+                    .flatMap(names -> Stream.of(names.split(",", -1)))
+                    .map(String::strip)
+                    .filter(protocol -> protocol.startsWith(BEARER))
+                    .forEach(protocol -> secrets.add(decoded(protocol.substring(BEARER.length()))));
+        }
+        return secrets;
     }
 
     private static String decoded(String base64) {

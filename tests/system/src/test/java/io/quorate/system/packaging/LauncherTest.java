@@ -178,7 +178,7 @@ class LauncherTest {
             throws Exception {
         String options = shell(line).out();
 
-        assertThat(options.contains("-XX:Tier4InvocationThreshold")).isEqualTo(runs);
+        assertThat(options.contains("-XX:Tier4BackEdgeThreshold")).isEqualTo(runs);
         assertThat(options.contains("-XX:TieredStopAtLevel=1")).isEqualTo(!runs);
     }
 

@@ -20,6 +20,9 @@ public final class PublicKey implements Comparable<PublicKey> {
 
     private final byte[] bytes;
 
+    /** The hash code, as keys are looked up many times; 0 until it is computed, by any thread. */
+    private int hash;
+
     private PublicKey(byte[] bytes) {
         this.bytes = bytes;
     }
@@ -96,7 +99,10 @@ public final class PublicKey implements Comparable<PublicKey> {
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(bytes);
+        if (hash == 0) {
+            hash = Arrays.hashCode(bytes);
+        }
+        return hash;
     }
 
     @Override

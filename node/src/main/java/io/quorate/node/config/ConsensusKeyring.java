@@ -96,9 +96,20 @@ public final class ConsensusKeyring implements VotingKeys {
                 .toList();
     }
 
+    /** This is asked for most votes of peers. */
+    @Override
+    public boolean holds(PublicKey key) {
+        return local(key).isPresent() || remote.contains(key);
+    }
+
     @Override
     public Optional<Signer> local(PublicKey key) {
-        return local.stream().filter(one -> one.publicKey().equals(key)).findFirst();
+        for (Signer one : local) {
+            if (one.publicKey().equals(key)) {
+                return Optional.of(one);
+            }
+        }
+        return Optional.empty();
     }
 
     @Override

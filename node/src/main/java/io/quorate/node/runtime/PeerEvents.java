@@ -76,7 +76,7 @@ record PeerEvents(
     /** A relay must pass on whatever valid block a leader signs, so that block is no sign of a flood by the relay. */
     private boolean isRelayedProposal(PublicKey sender, Message message) {
         return message instanceof Message.ProposalMessage sent
-                && published.position().leaders().containsKey(sent.proposal().round())
+                && published.position().leader(sent.proposal().round()).isPresent()
                 && !published
                         .snapshot()
                         .epoch()

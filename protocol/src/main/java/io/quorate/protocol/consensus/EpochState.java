@@ -20,6 +20,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VoteSubject;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -179,9 +180,14 @@ final class EpochState {
 
     /** Returns a copy of the undecided views whose votes and proposals are accepted, lowest first. */
     Collection<ViewState> open() {
-        return views.tailMap(closed(), false).values().stream()
-                .takeWhile(state -> admits(state.view()))
-                .toList();
+        List<ViewState> open = new ArrayList<>();
+        for (ViewState state : after(closed())) {
+            if (!admits(state.view())) {
+                break;
+            }
+            open.add(state);
+        }
+        return open;
     }
 
     /** Returns the past views within a window below the current one, lowest first. */
@@ -224,11 +230,14 @@ final class EpochState {
 
     /** Returns the notarized blocks of past views that are not final yet, as far as they are held. */
     List<Block> inFlight(BlockTree tree) {
-        return open().stream()
-                .filter(state -> state.view().isBefore(current))
-                .flatMap(state -> state.certificate(VoteKind.NOTARIZE).stream())
-                .flatMap(notarization -> tree.get(notarization.subject().block()).stream())
-                .toList();
+        List<Block> blocks = new ArrayList<>();
+        for (ViewState state : open()) {
+            Optional<Certificate> notarization = state.certificate(VoteKind.NOTARIZE);
+            if (state.view().isBefore(current) && notarization.isPresent()) {
+                tree.get(notarization.get().subject().block()).ifPresent(blocks::add);
+            }
+        }
+        return blocks;
     }
 
     /** Returns whether validators have more power than the Byzantine ones can have. */

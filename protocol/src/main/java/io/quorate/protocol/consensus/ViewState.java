@@ -165,7 +165,7 @@ final class ViewState {
 
     /** Returns the notarization, or else the finalization, if one is held. */
     Optional<Certificate> blockCertificate() {
-        return certificate(VoteKind.NOTARIZE).or(() -> certificate(VoteKind.FINALIZE));
+        return certificate(certificates.containsKey(VoteKind.NOTARIZE) ? VoteKind.NOTARIZE : VoteKind.FINALIZE);
     }
 
     /** Keeps the first certificate of each kind. */

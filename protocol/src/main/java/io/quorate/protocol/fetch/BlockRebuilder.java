@@ -11,11 +11,11 @@ import io.quorate.protocol.types.Transaction;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -31,7 +31,7 @@ final class BlockRebuilder {
     /** @param pending returns the transaction of the mempool that has a name */
     BlockRebuilder(Message.CompactProposal proposal, Function<Hash, Optional<Transaction>> pending) {
         this.proposal = proposal;
-        this.missing = new TreeSet<>(proposal.names());
+        this.missing = new LinkedHashSet<>(proposal.names());
         proposal.names().forEach(name -> pending.apply(name).ifPresent(this::add));
     }
 

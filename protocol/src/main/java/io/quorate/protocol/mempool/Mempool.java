@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -179,7 +180,8 @@ public final class Mempool {
 
     /** The source of an entry; a new empty one if nothing of it is pending. */
     private Source source(Entry entry) {
-        return sourcesLike(entry).getOrDefault(entry.share().member(), new Source());
+        return Objects.requireNonNullElseGet(
+                sourcesLike(entry).get(entry.share().member()), Source::new);
     }
 
     /** Evicts transactions of larger sources, or else of the member's larger keys, until the entry fits. */
@@ -403,6 +405,12 @@ public final class Mempool {
     /** Size of all pending transactions, in bytes. */
     public long bytes() {
         return bytes;
+    }
+
+    /** Returns the oldest transactions, in the order of their arrival. */
+    public List<Transaction> oldest(int limit) {
+        // This table reaches them without their entries.
+        return byName.values().stream().limit(limit).toList();
     }
 
     /** Returns the pending transactions, oldest first. The pool must not change while the stream is used. */

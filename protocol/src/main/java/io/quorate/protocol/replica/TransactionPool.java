@@ -412,6 +412,6 @@ final class TransactionPool {
     }
 
     List<Transaction> oldest(int limit) {
-        return mempool.transactions().limit(limit).toList();
+        return mempool.oldest(limit);
     }
 }

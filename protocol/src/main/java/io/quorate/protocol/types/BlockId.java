@@ -14,6 +14,17 @@ public record BlockId(Hash hash) implements Comparable<BlockId> {
         return hash.toHex().substring(0, 8);
     }
 
+    // Written by hand for the same reason as in Round.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof BlockId that && hash.equals(that.hash);
+    }
+
+    @Override
+    public int hashCode() {
+        return hash.hashCode();
+    }
+
     @Override
     public String toString() {
         return hash.toHex();

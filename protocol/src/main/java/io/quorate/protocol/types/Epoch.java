@@ -40,6 +40,17 @@ public record Epoch(long number) implements Comparable<Epoch> {
         return Long.compare(number, other.number);
     }
 
+    // Written by hand for the same reason as in Round.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Epoch that && number == that.number;
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(number);
+    }
+
     @Override
     public String toString() {
         return Long.toString(number);

@@ -12,6 +12,17 @@ public record PeerId(String text) implements Comparable<PeerId> {
         return text.length() <= 8 ? text : text.substring(text.length() - 8);
     }
 
+    // Written by hand for the same reason as in Round.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof PeerId that && text.equals(that.text);
+    }
+
+    @Override
+    public int hashCode() {
+        return text.hashCode();
+    }
+
     @Override
     public String toString() {
         return text;

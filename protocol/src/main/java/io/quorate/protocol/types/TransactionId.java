@@ -14,6 +14,17 @@ public record TransactionId(Hash hash) implements Comparable<TransactionId> {
         return hash.toHex().substring(0, 8);
     }
 
+    // Written by hand for the same reason as in Round.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof TransactionId that && hash.equals(that.hash);
+    }
+
+    @Override
+    public int hashCode() {
+        return hash.hashCode();
+    }
+
     @Override
     public String toString() {
         return hash.toHex();

@@ -18,6 +18,17 @@ public record ValidatorIndex(int number) implements Comparable<ValidatorIndex> {
         return Integer.compare(number, other.number);
     }
 
+    // Written by hand for the same reason as in Round.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ValidatorIndex that && number == that.number;
+    }
+
+    @Override
+    public int hashCode() {
+        return number;
+    }
+
     @Override
     public String toString() {
         return Integer.toString(number);

@@ -40,6 +40,17 @@ public record View(long number) implements Comparable<View> {
         return Long.compare(number, other.number);
     }
 
+    // Written by hand for the same reason as in Round.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof View that && number == that.number;
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(number);
+    }
+
     @Override
     public String toString() {
         return Long.toString(number);

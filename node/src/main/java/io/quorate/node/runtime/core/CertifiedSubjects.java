@@ -52,7 +52,7 @@ public final class CertifiedSubjects implements Observer, Ingress.Knowledge {
 
     @Override
     public Optional<ValidatorIndex> leader(Round round) {
-        return Optional.ofNullable(position.get().leaders().get(round));
+        return position.get().leader(round);
     }
 
     @Override

@@ -45,7 +45,6 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,8 +87,8 @@ class VerifierFairnessTest {
         honestChecks += signature.equals(MARKED) ? 1 : 0;
         return true;
     });
-    private final CertifiedSubjects known = new CertifiedSubjects(() ->
-            new ReplicaPosition(sets, Round.of(1, 1), Map.of(Round.of(1, 1), HONEST, Round.of(1, 2), BYZANTINE), NOW));
+    private final CertifiedSubjects known =
+            new CertifiedSubjects(() -> new ReplicaPosition(sets, Round.of(1, 1), List.of(HONEST, BYZANTINE), NOW));
     private final VerificationQueues queues = new VerificationQueues(
             new Ingress(Verifier.of(GENESIS, scheme, scheme), key -> false, known, TransactionCheck.NONE),
             inbox,

@@ -58,7 +58,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
@@ -90,8 +89,8 @@ class VerifierPoolTest {
     private final TestClocks time = new TestClocks();
     private volatile boolean isValidator;
 
-    private final CertifiedSubjects certified = new CertifiedSubjects(() ->
-            new ReplicaPosition(sets, Round.of(1, 1), Map.of(Round.of(1, 1), new ValidatorIndex(1)), BlockTime.EPOCH));
+    private final CertifiedSubjects certified = new CertifiedSubjects(
+            () -> new ReplicaPosition(sets, Round.of(1, 1), List.of(new ValidatorIndex(1)), BlockTime.EPOCH));
     private final LimitTree limits = new LimitTree(time.clocks(), new NodeSize(4, 1, OptionalInt.empty()));
     private final PeerLimits peers = new PeerLimits(limits, VerifierPoolTest::scope);
     private final Inbox inbox = new Inbox(limits);

@@ -127,7 +127,9 @@ final class Sabotage implements HostileReplica.Conduct, AutoCloseable {
     }
 
     private Optional<PublicKey> leader(Round round) {
-        return Optional.ofNullable(replica.published().position().leaders().get(round))
+        return replica.published()
+                .position()
+                .leader(round)
                 .map(index -> attacker.genesis().validators().get(index).key());
     }
 

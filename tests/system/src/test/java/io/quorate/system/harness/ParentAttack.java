@@ -121,7 +121,9 @@ public final class ParentAttack implements HostileReplica.Conduct, AutoCloseable
         Message.ProposalMessage proposal = proposal(own, block.get());
         Vote vote = proposal.proposal().vote();
         Round next = new Round(proposedIn.epoch(), proposedIn.view().next());
-        victim = Optional.ofNullable(replica.published().position().leaders().get(next))
+        victim = replica.published()
+                .position()
+                .leader(next)
                 .map(leader ->
                         replica.published().snapshot().epoch().set().get(leader).key());
         withheld = block;

@@ -19,7 +19,6 @@ import io.quorate.system.support.SlowDisk;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -57,8 +56,9 @@ class CensorTest {
         }
 
         boolean abstains(VoteSubject vote) {
-            boolean isOwnView = Optional.ofNullable(
-                            replica.published().position().leaders().get(vote.round()))
+            boolean isOwnView = replica.published()
+                    .position()
+                    .leader(vote.round())
                     .filter(leader -> leader.number() != DAVE)
                     .isEmpty();
             return hasBegun && !isOwnView && vote.kind() != VoteKind.NULLIFY;

@@ -111,7 +111,8 @@ public final class TransactionIntake implements Observer {
         List<Transaction> fresh = new ArrayList<>(transactions.size());
         List<CompletableFuture<Optional<Rejection>>> results = new ArrayList<>(transactions.size());
         for (int i = 0; i < transactions.size(); i++) {
-            results.add(early.get(i).isPresent() ? early.get(i).get() : admit(transactions.get(i), fresh));
+            Optional<CompletableFuture<Optional<Rejection>>> answer = early.get(i);
+            results.add(answer.isPresent() ? answer.get() : admit(transactions.get(i), fresh));
         }
         check(fresh);
         return results;

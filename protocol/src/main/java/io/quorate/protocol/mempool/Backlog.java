@@ -12,15 +12,21 @@ import java.util.SortedMap;
  * would come before a new one.
  *
  * @param members those of each member that has some, without its lane
+ * @param longest the most that {@link #aheadOf(Share, PublicKey)} gives for any sender. Each new transaction asks for it
  */
-public record Backlog(SortedMap<String, Member> members) {
-    public static final Backlog EMPTY = new Backlog(Collections.emptySortedMap());
+public record Backlog(SortedMap<String, Member> members, int longest) {
+    public static final Backlog EMPTY = of(Collections.emptySortedMap());
 
     /** Keys with less weight are not listed, which keeps this record small. */
     static final int BUSY = 100;
 
     private static final int BYTES_PER_WEIGHT = 2_048;
     private static final int OPERATIONS_PER_WEIGHT = 8;
+
+    static Backlog of(SortedMap<String, Member> members) {
+        int most = members.values().stream().mapToInt(Member::weight).reduce(0, Math::max);
+        return new Backlog(members, aheadOf(members, most, most));
+    }
 
     /** Returns for how many small transactions this one counts. By their number alone, a backlog of long ones would seem short. */
     public static int weight(Transaction transaction) {
@@ -45,18 +51,13 @@ public record Backlog(SortedMap<String, Member> members) {
     public int aheadOf(Share share, PublicKey sender) {
         Optional<Member> own = Optional.ofNullable(members.get(share.member())).filter(any -> !share.lane());
         return aheadOf(
+                members,
                 own.map(member -> member.aheadOf(sender)).orElse(0),
                 own.map(Member::weight).orElse(0));
     }
 
-    /** The most that {@link #aheadOf(Share, PublicKey)} gives for any sender. */
-    public int longest() {
-        int most = members.values().stream().mapToInt(Member::weight).reduce(0, Math::max);
-        return aheadOf(most, most);
-    }
-
     /** @param ahead how much of the {@code own} weight of the sender's member comes first */
-    private int aheadOf(int ahead, int own) {
+    private static int aheadOf(SortedMap<String, Member> members, int ahead, int own) {
         int turns = ahead + 1;
         int all = members.values().stream()
                 .mapToInt(member -> Math.min(turns, member.weight()))

@@ -249,7 +249,7 @@ public final class Mempool {
         SortedMap<String, Backlog.Member> ofMembers = new TreeMap<>();
         members.forEach((name, source) ->
                 ofMembers.put(name, new Backlog.Member(source.weight(), source.keysWith(Backlog.BUSY))));
-        return new Backlog(ofMembers);
+        return Backlog.of(ofMembers);
     }
 
     /**

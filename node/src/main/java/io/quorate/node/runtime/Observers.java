@@ -179,9 +179,6 @@ final class Observers implements Observer {
 
     @Override
     public void pooled(Transaction transaction) {
-        // No report needs this, and the queue would keep each transaction.
-        for (Observer observer : essential) {
-            observer.pooled(transaction);
-        }
+        forEach(transaction.footprint(), observer -> observer.pooled(transaction));
     }
 }

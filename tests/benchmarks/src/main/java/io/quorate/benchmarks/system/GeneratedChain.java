@@ -81,7 +81,7 @@ record GeneratedChain(Duration delta) {
                 List.of());
     }
 
-    private static Signer key(Path base, KeyPurpose purpose) {
+    static Signer key(Path base, KeyPurpose purpose) {
         return Keystore.open(NodeKeys.directory(base))
                 .loadOrGenerate(purpose.id(), purpose, Optional.empty())
                 .signer();

@@ -4,7 +4,8 @@
  *
  * <pre>
  *   ValidatorsBenchmark --runs--> BlockCost --loads--> MeasuredCluster, and reads ThreadTimes --> Figures, Plot
- *   StateBenchmark --commits--> the store of a node
+ *   StateBenchmark --runs--> GrowingChain --commits--> the store of a node
+ *   JoinBenchmark --runs--> GrowingChain, then two nodes
  *   SchemeBenchmark --runs--> the simulator
  * </pre>
  *

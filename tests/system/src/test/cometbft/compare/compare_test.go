@@ -62,7 +62,7 @@ func TestTheApplicationOfCometBFTWritesOnlyWhatIsSignedAndAnswersAfterTheCommit(
 	signed := unhex(put.Transaction)
 	forged := []byte(strings.Replace(string(signed), "blue", "pink", 1))
 	database := db.NewMemDB()
-	application := store.New(database)
+	application := store.New(store.Minimal(database))
 	isFinal := func(tx []byte) bool {
 		select {
 		case <-application.Final(tx):

@@ -1,4 +1,4 @@
-// This program measures four validators of Quorate and then four of CometBFT, and prints the table of the README.
+// This program measures four validators of Quorate and then four of CometBFT, with and without IAVL, and prints the table of the README.
 // scripts/cometbft-benchmark builds and runs it. The method is in docs/internals/benchmarks.md.
 package main
 
@@ -55,7 +55,7 @@ func main() {
 		defer wan.stop()
 	}
 	var columns []column
-	for _, system := range []system{quorate{}, cometbft{}} {
+	for _, system := range []system{quorate{}, cometbft{iavl: true}, cometbft{}} {
 		figures := column{title: system.title()}
 		figures.measureLoopback(newNetwork(system, ports, false))
 		if wan != nil {

@@ -18,7 +18,7 @@ import (
 	"golang.org/x/crypto/scrypt"
 )
 
-// A system has all that differs between the two sides. Both answer the same calls.
+// A system has all that differs between the columns. All answer the same calls.
 type system interface {
 	title() string
 	// warmUpShare is the part of the warm-up that the system gets.
@@ -108,18 +108,23 @@ func decryptKey(file, passphrase []byte) ed25519.PrivateKey {
 func unhex(text string) []byte { return must(hex.DecodeString(text)) }
 
 // cometbft is a network of the program in the directory validator.
-type cometbft struct{}
+type cometbft struct{ iavl bool }
 
-func (cometbft) title() string { return "CometBFT " + *cometbftVersion }
+func (c cometbft) title() string {
+	if c.iavl {
+		return "CometBFT " + *cometbftVersion + " with IAVL"
+	}
+	return "CometBFT " + *cometbftVersion + ", minimal"
+}
 
 // Go compiles nothing while it runs.
 func (cometbft) warmUpShare() float64 { return 0.05 }
 
-func (cometbft) prepare(n *network) (commands []*exec.Cmd) {
+func (c cometbft) prepare(n *network) (commands []*exec.Cmd) {
 	for i := range validators {
 		arguments := []string{
 			"-home=" + filepath.Join(n.home, member(i)), fmt.Sprint("-index=", i),
-			fmt.Sprint("-rpc-port=", n.ports.rpc(i)), fmt.Sprint("-wide-area=", n.overLinks),
+			fmt.Sprint("-rpc-port=", n.ports.rpc(i)), fmt.Sprint("-wide-area=", n.overLinks), fmt.Sprint("-iavl=", c.iavl),
 		}
 		for j := range validators {
 			arguments = append(arguments, fmt.Sprint(n.peerHost(i, j), ":", n.ports.peer(j)))

@@ -1,5 +1,5 @@
 // Package store is the application of CometBFT in the comparison. It takes Quorate's transactions, checks each signature
-// once, and writes one key. It has no Merkle tree, permissions, quotas, snapshots or lasting protection against replays.
+// once, and writes one key. It has no permissions, quotas, snapshots or lasting protection against replays.
 package store
 
 import (
@@ -8,7 +8,6 @@ import (
 	"sync"
 	"sync/atomic"
 
-	db "github.com/cometbft/cometbft-db"
 	abci "github.com/cometbft/cometbft/abci/types"
 	"github.com/cometbft/cometbft/crypto/ed25519"
 	"google.golang.org/protobuf/encoding/protowire"
@@ -23,10 +22,9 @@ const (
 // An Application always begins a new chain: the comparison restarts no validator.
 type Application struct {
 	abci.BaseApplication
-	database db.DB
+	keys Keys
 
 	// What FinalizeBlock leaves for Commit.
-	batch    db.Batch
 	executed []*state
 	hash     []byte
 
@@ -41,9 +39,9 @@ type state struct {
 	finish   func()
 }
 
-// New returns an application that writes to an empty database.
-func New(database db.DB) *Application {
-	return &Application{database: database, newer: map[[sha256.Size]byte]*state{}}
+// New returns an application that writes to an empty state.
+func New(keys Keys) *Application {
+	return &Application{keys: keys, newer: map[[sha256.Size]byte]*state{}}
 }
 
 // Final returns a channel that is closed when the transaction has been executed and committed.
@@ -56,7 +54,7 @@ func (a *Application) CheckTx(_ context.Context, request *abci.RequestCheckTx) (
 }
 
 func (a *Application) FinalizeBlock(_ context.Context, block *abci.RequestFinalizeBlock) (*abci.ResponseFinalizeBlock, error) {
-	a.batch, a.executed = a.database.NewBatch(), nil
+	a.executed = nil
 	results := make([]*abci.ExecTxResult, len(block.Txs))
 	for i, tx := range block.Txs {
 		known := a.stateOf(tx)
@@ -65,18 +63,19 @@ func (a *Application) FinalizeBlock(_ context.Context, block *abci.RequestFinali
 			continue
 		}
 		put := field(tx, 1, 5, 2, 1) // the body, its operation, the call, and the put
-		if err := a.batch.Set(field(put, 1), field(put, 2)); err != nil {
+		if err := a.keys.Set(field(put, 1), field(put, 2)); err != nil {
 			return nil, err
 		}
-		// The block's hash stands in for a state root: it costs nothing, and changes when the state does.
-		a.executed, a.hash = append(a.executed, known), block.Hash
+		a.executed = append(a.executed, known)
+	}
+	if len(a.executed) > 0 {
+		a.hash = a.keys.Root(block.Hash)
 	}
 	return &abci.ResponseFinalizeBlock{TxResults: results, AppHash: a.hash}, nil
 }
 
-// Commit does not sync, because CometBFT has made the block durable.
 func (a *Application) Commit(context.Context, *abci.RequestCommit) (*abci.ResponseCommit, error) {
-	if err := a.batch.Write(); err != nil {
+	if err := a.keys.Commit(); err != nil {
 		return nil, err
 	}
 	for _, known := range a.executed {

@@ -32,13 +32,14 @@ var (
 	index    = flag.Int("index", 0, "the position of this validator among the arguments")
 	rpcPort  = flag.Int("rpc-port", 0, "the port for clients")
 	wideArea = flag.Bool("wide-area", false, "whether the links to the peers have a delay")
+	withTree = flag.Bool("iavl", false, "whether the application keeps its keys in a Merkle tree")
 )
 
 func main() {
 	flag.Parse()
 	config.EnsureRoot(*home)
 	c := settings(flag.Args())
-	application := store.New(must(db.NewGoLevelDB("application", *home)))
+	application := store.New(keys())
 	validator := must(node.NewNode(c,
 		privval.NewFilePV(key("consensus", *index), c.PrivValidatorKeyFile(), c.PrivValidatorStateFile()),
 		&p2p.NodeKey{PrivKey: key("node", *index)},
@@ -51,6 +52,13 @@ func main() {
 		panic(err)
 	}
 	panic(http.ListenAndServe(fmt.Sprint("127.0.0.1:", *rpcPort), server{validator, application}))
+}
+
+func keys() store.Keys {
+	if *withTree {
+		return newTree(*home)
+	}
+	return store.Minimal(must(db.NewGoLevelDB("application", *home)))
 }
 
 // settings has all that differs from CometBFT's defaults.

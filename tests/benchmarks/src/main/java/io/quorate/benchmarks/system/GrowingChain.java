@@ -15,6 +15,7 @@ import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.values.KvModule;
 import io.quorate.node.config.Chains;
 import io.quorate.node.memory.MemoryBudget;
+import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
@@ -31,7 +32,6 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -53,7 +53,8 @@ final class GrowingChain {
     /** Operations in a transaction that only fills the state. A block of these stays below the work limit. */
     static final int FILL_OPERATIONS = 16;
 
-    static final RocksLimits LIMITS = RocksLimits.within(MemoryBudget.parse("4GB").store());
+    static final RocksLimits LIMITS =
+            RocksLimits.within(MemoryBudget.parse("4GB").store());
 
     private static final int BLOCK = 100;
     private static final Duration BLOCK_TIME = Duration.ofMillis(20);
@@ -138,7 +139,8 @@ final class GrowingChain {
     private Transaction transaction(int operations) {
         List<byte[]> encoded = new ArrayList<>();
         for (int i = 0; i < operations; i++) {
-            encoded.add(KvCalls.put("alice/key-" + keys++, Bytes.of(new byte[32])).encode());
+            encoded.add(
+                    KvCalls.put("alice/key-" + keys++, Bytes.of(new byte[32])).encode());
         }
         return new Transaction.Draft(
                         genesis.chain(),

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Option;
 
 /**
  * {@code scripts/benchmark join}: how long a new node takes from its start until it serves calls, if it fetches a snapshot
- * from one other node on this machine. Both are processes of the real launcher.
+ * from other nodes on this machine. All are processes of the real launcher.
  */
 @Command(
         name = "scripts/benchmark join",
@@ -35,6 +36,13 @@ public final class JoinBenchmark implements Callable<Integer> {
     private long keys;
 
     @Option(
+            names = "--servers",
+            paramLabel = "N",
+            defaultValue = "2",
+            description = "The nodes that serve the snapshot. Default: ${DEFAULT-VALUE}.")
+    private int servers;
+
+    @Option(
             names = "--memory",
             paramLabel = "SIZE",
             defaultValue = "512MB",
@@ -45,7 +53,7 @@ public final class JoinBenchmark implements Callable<Integer> {
             names = "--port",
             paramLabel = "N",
             defaultValue = "24600",
-            description = "The first of six ports. Default: ${DEFAULT-VALUE}.")
+            description = "The first port; each node takes three. Default: ${DEFAULT-VALUE}.")
     private int port;
 
     @Option(names = "--keep", paramLabel = "DIR", description = "Keep the served state here, for the next run.")
@@ -65,31 +73,45 @@ public final class JoinBenchmark implements Callable<Integer> {
         String machine = Figures.machine();
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         try (TemporaryDirectory directory = TemporaryDirectory.create()) {
-            Path served = kept.orElse(directory.path()).toAbsolutePath().resolve("keys-" + keys);
-            ValidatorHome server = new ValidatorHome(served, port, port + 1, port + 2);
-            ValidatorHome joiner = new ValidatorHome(directory.path().resolve("new"), port + 3, port + 4, port + 5);
-            Path chain = served.resolve("genesis.json");
+            Path state = kept.orElse(directory.path()).toAbsolutePath().resolve("keys-" + keys);
+            Path chain = state.resolve("genesis.json");
             if (!Files.exists(chain)) {
-                fill(server, chain);
+                fill(state.resolve("data"), chain);
             }
-            Map<String, ?> both = Map.of("validator", false, "chain", chain.toString(), "memory", memory);
-            server.writeSettings(List.of(), both);
-            joiner.writeSettings(
-                    List.of(server.asBootnode(GeneratedChain.key(server.basePath(), KeyPurpose.NODE)
-                            .publicKey())),
-                    both);
-            String row = measure(server, joiner);
-            out.println("| keys | seconds | keys a second | CPU seconds | of the server | anonymous memory, MB |");
+            Map<String, ?> settings = Map.of("validator", false, "chain", chain.toString(), "memory", memory);
+            List<ValidatorHome> serving = new ArrayList<>();
+            List<String> bootnodes = new ArrayList<>();
+            try (BasePath base = BasePath.open(state.resolve("data"));
+                    RocksBlockStore store =
+                            RocksBlockStore.open(base, GenesisFile.read(chain).chain(), GrowingChain.LIMITS)) {
+                for (int number = 1; number <= servers; number++) {
+                    ValidatorHome home = home(directory, number);
+                    home.writeSettings(List.of(), settings);
+                    store.checkpoint(home.basePath());
+                    serving.add(home);
+                    bootnodes.add(home.asBootnode(
+                            GeneratedChain.key(home.basePath(), KeyPurpose.NODE).publicKey()));
+                }
+            }
+            ValidatorHome joining = home(directory, 0);
+            joining.writeSettings(bootnodes, settings);
+            String row = measure(serving, joining);
+            out.println("| keys | seconds | keys a second | CPU seconds | of all servers | anonymous memory, MB |");
             out.println("|---|---|---|---|---|---|\n" + row + "\n\n" + machine);
         }
         return 0;
     }
 
+    private ValidatorHome home(TemporaryDirectory directory, int number) {
+        int first = port + 3 * number;
+        return new ValidatorHome(directory.path().resolve("node-" + number), first, first + 1, first + 2);
+    }
+
     /** The genesis file is written last, and so marks the state as complete. */
-    private void fill(ValidatorHome home, Path chain) throws IOException {
+    private void fill(Path data, Path chain) throws IOException {
         byte[] file = GenesisFile.write(GrowingChain.genesis());
         Genesis genesis = GenesisFile.parse(file, chain.toString());
-        try (BasePath base = BasePath.open(home.basePath());
+        try (BasePath base = BasePath.open(data);
                 RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), GrowingChain.LIMITS)) {
             GrowingChain growing = new GrowingChain(genesis, store, () -> false);
             growing.grow(keys, GrowingChain.FILL_OPERATIONS);
@@ -99,10 +121,17 @@ public final class JoinBenchmark implements Callable<Integer> {
         Files.write(chain, file);
     }
 
-    private String measure(ValidatorHome serving, ValidatorHome joining) throws IOException, InterruptedException {
-        try (Launched server = launch(serving, "--peers=open", "--snapshot-interval=1")) {
-            server.awaitService();
-            Duration before = server.cpu();
+    private String measure(List<ValidatorHome> serving, ValidatorHome joining)
+            throws IOException, InterruptedException {
+        List<Launched> started = new ArrayList<>();
+        try {
+            for (ValidatorHome home : serving) {
+                started.add(launch(home, "--peers=open", "--snapshot-interval=1"));
+            }
+            for (Launched server : started) {
+                server.awaitService();
+            }
+            double before = cpuSeconds(started);
             long start = System.nanoTime();
             try (Launched joiner = launch(joining, "--sync=snapshot")) {
                 long anonymous = joiner.awaitService();
@@ -118,11 +147,21 @@ public final class JoinBenchmark implements Callable<Integer> {
                         keys,
                         seconds,
                         keys / seconds,
-                        joiner.cpu().toMillis() / 1e3,
-                        server.cpu().minus(before).toMillis() / 1e3,
+                        cpuSeconds(List.of(joiner)),
+                        cpuSeconds(started) - before,
                         anonymous);
             }
+        } finally {
+            started.forEach(Launched::close);
         }
+    }
+
+    private static double cpuSeconds(List<Launched> nodes) throws IOException {
+        double sum = 0;
+        for (Launched node : nodes) {
+            sum += ProcessUsage.cpuWithChildren(node.process().pid()).toMillis() / 1e3;
+        }
+        return sum;
     }
 
     private Launched launch(ValidatorHome home, String... options) throws IOException {
@@ -148,10 +187,6 @@ public final class JoinBenchmark implements Callable<Integer> {
                 Thread.sleep(POLL.toMillis());
             }
             return peak;
-        }
-
-        Duration cpu() throws IOException {
-            return ProcessUsage.cpuWithChildren(process.pid());
         }
 
         @Override

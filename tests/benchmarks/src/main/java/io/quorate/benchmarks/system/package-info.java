@@ -5,7 +5,7 @@
  * <pre>
  *   ValidatorsBenchmark --runs--> BlockCost --loads--> MeasuredCluster, and reads ThreadTimes --> Figures, Plot
  *   StateBenchmark --runs--> GrowingChain --commits--> the store of a node
- *   JoinBenchmark --runs--> GrowingChain, then two nodes
+ *   JoinBenchmark --runs--> GrowingChain, then nodes as processes
  *   SchemeBenchmark --runs--> the simulator
  * </pre>
  *

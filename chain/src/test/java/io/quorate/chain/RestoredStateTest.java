@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.chain.snapshot.DerivedEntries;
+import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.StateAudit;
 import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.hash.Hash;
@@ -35,7 +36,7 @@ public class RestoredStateTest {
         long missing = 1; // the root page
         for (StateEntry entry : provable(source)) {
             assertThat(missing).isPositive();
-            missing += StateAudit.check(reader(state), root, entry.key(), entry.value());
+            missing += new StateAudit(new Overlay(reader(state)), root).add(List.of(entry), leaf -> false);
             state.put(entry.key(), entry.value());
         }
         assertThat(missing).isZero();
@@ -99,7 +100,10 @@ public class RestoredStateTest {
     }
 
     private static void refuses(Map<StateKey, byte[]> state, Hash root, StateKey key, byte[] value) {
-        assertThatThrownBy(() -> StateAudit.check(reader(state), root, key, value))
+        // An entry that was accepted before would be ignored.
+        Overlay others = new Overlay(reader(state));
+        others.delete(key);
+        assertThatThrownBy(() -> new StateAudit(others, root).add(List.of(new StateEntry(key, value)), leaf -> false))
                 .as("%s", key)
                 .isInstanceOf(IllegalArgumentException.class);
     }

@@ -3,6 +3,7 @@ package io.quorate.chain.snapshot;
 import io.quorate.chain.staking.PastSets;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.StateAudit;
+import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.SnapshotLayout;
@@ -11,13 +12,16 @@ import io.quorate.protocol.port.StagingStore;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateRange;
+import io.quorate.protocol.tree.LeafChange;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The chain's state as snapshots carry it: the pages of its tree (key 0, level, path), then the proven entries. */
@@ -36,6 +40,10 @@ public final class ChainSnapshots implements SnapshotLayout {
     /** The levels above this one have at most 256 pages, and are not divided. */
     private static final int FIRST_DIVIDED_LEVEL = 3;
 
+    /** From this level on, all leaves below a page have the same first byte. */
+    private static final int FIRST_LEVEL_OF_A_BYTE = 2;
+
+    private static final int BYTE_VALUES = 1 << Byte.SIZE;
     private static final int BATCH_BYTES = 1 << 20;
 
     private static StateRange range(String from, String to) {
@@ -49,11 +57,25 @@ public final class ChainSnapshots implements SnapshotLayout {
 
     /** Gives {@code action} all proven entries in the order of their keys, about a MiB at a time. */
     public static void forProven(SortedState state, Consumer<List<StateEntry>> action) {
-        List<StateEntry> batch = state.entries(PROVEN.from(), PROVEN.to(), BATCH_BYTES);
+        forAll(state, PROVEN, action);
+    }
+
+    /** Returns whether the range has an entry. */
+    private static boolean forAll(SortedState state, StateRange range, Consumer<List<StateEntry>> action) {
+        List<StateEntry> batch = state.entries(range.from(), range.to(), BATCH_BYTES);
+        boolean any = !batch.isEmpty();
         while (!batch.isEmpty()) {
             action.accept(batch);
-            batch = state.entries(batch.get(batch.size() - 1).key().successor(), PROVEN.to(), BATCH_BYTES);
+            batch = state.entries(batch.get(batch.size() - 1).key().successor(), range.to(), BATCH_BYTES);
         }
+        return any;
+    }
+
+    /** The pages of a level whose paths begin with a byte from {@code first} on and below {@code end}. */
+    private static StateRange level(int level, int first, int end) {
+        return new StateRange(
+                new byte[] {0, (byte) level, (byte) first},
+                end == BYTE_VALUES ? level(level).to() : new byte[] {0, (byte) level, (byte) end});
     }
 
     @Override
@@ -65,9 +87,7 @@ public final class ChainSnapshots implements SnapshotLayout {
             return List.of(level(level));
         }
         return IntStream.range(0, 8)
-                .mapToObj(part -> new StateRange(
-                        new byte[] {0, (byte) level, (byte) (part << 5)},
-                        part == 7 ? level(level).to() : new byte[] {0, (byte) level, (byte) ((part + 1) << 5)}))
+                .mapToObj(part -> level(level, part << 5, (part + 1) << 5))
                 .toList();
     }
 
@@ -85,17 +105,37 @@ public final class ChainSnapshots implements SnapshotLayout {
     }
 
     @Override
-    public Audit audit(ReadableState accepted, Hash root, List<StateEntry> entries) {
+    public Audit audit(ReadableState accepted, Hash root, List<StateEntry> entries, Predicate<LeafChange> known) {
         Overlay overlay = new Overlay(accepted);
-        long missing = 0;
         try {
-            for (StateEntry entry : entries) {
-                missing += StateAudit.add(overlay, root, entry.key(), entry.value());
-            }
+            long missing = new StateAudit(overlay, root).add(entries, known);
+            return new Audit.Valid(new StateChanges(overlay.changes()), missing);
         } catch (IllegalArgumentException e) {
             return new Audit.Invalid(String.valueOf(e.getMessage()), e instanceof StateAudit.PageMissingException);
         }
-        return new Audit.Valid(new StateChanges(overlay.changes()), missing);
+    }
+
+    @Override
+    public void forLeaves(SortedState accepted, Consumer<LeafChange> action) {
+        for (int first = 0; first < BYTE_VALUES; first++) {
+            int level = FIRST_LEVEL_OF_A_BYTE;
+            while (forAll(accepted, level(level, first, first + 1), pages -> TreePages.forLeaves(pages, action))) {
+                level++;
+            }
+        }
+    }
+
+    @Override
+    public OptionalLong estimateEntries(SortedState accepted) {
+        for (int level = 0; level < LEVELS; level++) {
+            List<StateEntry> pages =
+                    accepted.entries(level(level).from(), level(level).to(), BATCH_BYTES);
+            OptionalLong leaves = TreePages.estimateLeaves(pages, level);
+            if (pages.isEmpty() || leaves.isPresent()) {
+                return leaves;
+            }
+        }
+        return OptionalLong.empty();
     }
 
     @Override
@@ -110,6 +150,7 @@ public final class ChainSnapshots implements SnapshotLayout {
     @Override
     public void derive(StagingStore complete, byte[] progress) {
         complete.delete(DerivedEntries.FIRST.toBytes(), PROVEN.from());
-        forProven(complete, new DerivedEntries(complete.state(), changes -> complete.put(changes, progress))::add);
+        DerivedEntries derived = new DerivedEntries(complete.state(), changes -> complete.put(changes, progress));
+        forAll(complete, DerivedEntries.SOURCES, derived::add);
     }
 }

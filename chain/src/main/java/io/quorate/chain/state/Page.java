@@ -3,8 +3,10 @@ package io.quorate.chain.state;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.SparseMerkleProof;
+import io.quorate.protocol.tree.LeafChange;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -35,40 +37,41 @@ final class Page {
     private int branches;
 
     static Page fromBytes(byte[] bytes) {
-        Page page = new Page();
-        page.leaves = bits(bytes, 0);
-        page.branches = bits(bytes, Short.BYTES);
+        return new Page().read(bytes);
+    }
+
+    /** Replaces the content by an encoded page, and returns this object. */
+    Page read(byte[] bytes) {
+        leaves = bits(bytes, 0);
+        branches = bits(bytes, Short.BYTES);
         int offset = 2 * Short.BYTES;
         for (int slot = 0; slot < SLOTS; slot++) {
-            int size = page.entrySize(slot);
-            System.arraycopy(bytes, offset, page.slots, slot * ENTRY_BYTES, size);
+            int size = entrySize(slot);
+            System.arraycopy(bytes, offset, slots, slot * ENTRY_BYTES, size);
             offset += size;
         }
         for (int node = ROOT; node < SLOTS; node++) {
-            if (page.isInner(node)) {
-                System.arraycopy(bytes, offset, page.nodes, node * Hash.SIZE, Hash.SIZE);
+            if (isInner(node)) {
+                System.arraycopy(bytes, offset, nodes, node * Hash.SIZE, Hash.SIZE);
                 offset += Hash.SIZE;
             }
         }
-        return page;
+        return this;
     }
 
     /**
-     * Reads a page from an untrusted source, and computes its hashes again.
+     * The same for a page from an untrusted source, whose hashes it computes again.
      *
      * @throws IllegalArgumentException if these are not the bytes of a page
      */
-    static Page fromUntrustedBytes(byte[] bytes) {
+    Page readUntrusted(byte[] bytes) {
         if (bytes.length >= 2 * Short.BYTES) {
-            Page page = new Page();
-            page.leaves = bits(bytes, 0);
-            page.branches = bits(bytes, Short.BYTES);
-            if ((page.leaves & page.branches) == 0 && page.size() == bytes.length) {
-                page = fromBytes(bytes);
-
-                page.rehash();
-                if (Arrays.equals(page.toBytes(), bytes) && !page.hasEmptyBranch()) {
-                    return page;
+            leaves = bits(bytes, 0);
+            branches = bits(bytes, Short.BYTES);
+            if ((leaves & branches) == 0 && size() == bytes.length) {
+                read(bytes).rehash();
+                if (Arrays.equals(toBytes(), bytes) && !hasEmptyBranch()) {
+                    return this;
                 }
             }
         }
@@ -151,6 +154,14 @@ final class Page {
                 hashAt(slots, slot * ENTRY_BYTES), hashAt(slots, slot * ENTRY_BYTES + Hash.SIZE)));
     }
 
+    void forLeaves(Consumer<LeafChange> action) {
+        for (int slot = 0; slot < SLOTS; slot++) {
+            if (isLeaf(slot)) {
+                action.accept(new LeafChange(Arrays.copyOfRange(slots, slot * ENTRY_BYTES, (slot + 1) * ENTRY_BYTES)));
+            }
+        }
+    }
+
     /** Whether each leaf is in the slot that its path names. */
     boolean hasLeavesInPlace(int depth) {
         for (int slot = 0; slot < SLOTS; slot++) {
@@ -173,6 +184,12 @@ final class Page {
         clear(slot);
         branches |= 1 << slot;
         System.arraycopy(hash.toBytes(), 0, slots, slot * ENTRY_BYTES, Hash.SIZE);
+    }
+
+    /** Empties all slots. */
+    void clear() {
+        leaves = 0;
+        branches = 0;
     }
 
     private void clear(int slot) {

@@ -1,16 +1,23 @@
 package io.quorate.chain.state;
 
 import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.SparseMerkleProof;
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.tree.LeafChange;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
- * Checks the entries of a state from an untrusted source against its root, one by one: first the pages of the state
- * tree, from the root down, then the proven entries. Each accepted entry was in the state, and the count of missing
- * entries shows when all are there. Stateless and thread-safe.
+ * Checks the entries of a state from an untrusted source against its root: first the pages of the state tree, from the
+ * root down, then the proven entries. Each accepted entry was in the state, and the count of missing entries shows when
+ * all are there. Not thread-safe.
  */
 public final class StateAudit {
 
@@ -26,75 +33,65 @@ public final class StateAudit {
         }
     }
 
-    private StateAudit() {}
+    private final Overlay accepted;
+    private final Hash root;
+
+    /** The page of each depth that was read last. Entries are checked in the order of their paths, so none is read twice. */
+    private final Map<Integer, Read> lastRead = new HashMap<>();
+
+    private final Page received = new Page();
+
+    private record Read(StateKey key, Optional<Page> page) {}
+
+    private record Leaf(StateKey key, LeafChange hashes) {}
 
     /**
-     * Checks an entry, and adds it to the accepted ones. An entry that was accepted before stays as it is.
+     * Creates an audit.
      *
-     * <p>A page's hash does not distinguish a leaf from a child page with the same hash. If a peer disguised a leaf as
-     * a child page, the leaf's entry repairs the parent.
-     *
-     * @return the change of the number of missing entries
-     * @throws IllegalArgumentException as {@link #check}
+     * @param accepted the entries that were accepted before, to which it adds
      */
-    public static int add(Overlay accepted, Hash root, StateKey key, byte[] value) {
-        if (accepted.get(key).isPresent()) {
-            return 0;
-        }
-        int change;
-        try {
-            change = check(accepted, root, key, value);
-        } catch (PageMissingException e) {
-            if (Space.TREE_PAGE.isOf(key) || !repairLeaf(accepted, key, value)) {
-                throw e;
+    public StateAudit(Overlay accepted, Hash root) {
+        this.accepted = accepted;
+        this.root = root;
+    }
+
+    /**
+     * Checks entries, and adds them to the accepted ones. An entry that was accepted before stays as it is. After an
+     * exception, the audit and its overlay must be discarded.
+     *
+     * @param known true only for leaves that are in an accepted page
+     * @return the change of the number of missing entries: a page adds those that it names
+     * @throws PageMissingException if a page above an entry was not accepted yet
+     * @throws IllegalArgumentException if an entry is not in the state
+     */
+    public long add(List<StateEntry> entries, Predicate<LeafChange> known) {
+        long change = 0;
+        List<Leaf> leaves = new ArrayList<>();
+        for (StateEntry entry : entries) {
+            StateKey key = entry.key();
+            if (accepted.get(key).isPresent()) {
+                continue;
             }
-            change = check(accepted, root, key, value);
+            if (key.isProven()) {
+                LeafChange hashes = LeafChange.of(key.toBytes(), Optional.of(entry.value()));
+                if (!known.test(hashes)) {
+                    leaves.add(new Leaf(key, hashes));
+                }
+            } else if (Space.TREE_PAGE.isOf(key)) {
+                change += checkPage(key, entry.value());
+            } else {
+                throw new IllegalArgumentException("the entry " + key + " cannot be proven");
+            }
+            accepted.put(key, entry.value());
+            change--;
         }
-        accepted.put(key, value);
+        leaves.sort(Comparator.comparing(Leaf::hashes));
+        leaves.forEach(this::checkLeaf);
         return change;
     }
 
-    /** Repairs the page in which this entry's leaf is disguised as a child page; false if there is none. */
-    private static boolean repairLeaf(Overlay accepted, StateKey key, byte[] value) {
-        byte[] path = TreePages.pathOf(key);
-        byte[] valueHash = Sha256.hash(value).toBytes();
-        Page alone = new Page();
-        alone.setLeaf(0, path, valueHash);
-        for (int depth = 0; depth <= MAX_DEPTH; depth++) {
-            Optional<Page> page = TreePages.page(accepted, path, depth);
-            int slot = TreePages.nibble(path, depth);
-            if (page.isEmpty()) {
-                return false;
-            }
-            if (page.get().isBranch(slot) && page.get().hash(Page.SLOTS + slot).equals(alone.hash())) {
-                page.get().setLeaf(slot, path, valueHash);
-                page.get().rehash();
-                accepted.put(TreePages.pageKey(path, depth), page.get().toBytes());
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /**
-     * Checks an entry.
-     *
-     * @param accepted the entries that were accepted before; it must hold the pages above this entry
-     * @param root the root of the state
-     * @return the change of the number of missing entries: a page adds those that it names
-     * @throws PageMissingException if a page above the entry was not accepted yet
-     * @throws IllegalArgumentException if the entry is not in the state
-     */
-    public static int check(ReadableState accepted, Hash root, StateKey key, byte[] value) {
-        boolean page = Space.TREE_PAGE.isOf(key);
-        if (!page && !key.isProven()) {
-            throw new IllegalArgumentException("the entry " + key + " cannot be proven");
-        }
-        int children = page ? checkPage(accepted, root, key, value) : checkLeaf(accepted, key, value);
-        return accepted.get(key).isPresent() ? 0 : children - 1;
-    }
-
-    private static int checkPage(ReadableState accepted, Hash root, StateKey key, byte[] value) {
+    /** Returns the number of entries that the page names. */
+    private int checkPage(StateKey key, byte[] value) {
         byte[] name = key.toBytes();
         int depth = name.length > 1 ? name[1] : -1;
         byte[] path = new byte[Hash.SIZE];
@@ -109,10 +106,10 @@ public final class StateAudit {
         Optional<Hash> expected = Optional.of(root);
         if (depth > 0) {
             int slot = TreePages.nibble(path, depth - 1);
-            Page parent = TreePages.page(accepted, path, depth - 1).orElseThrow(() -> new PageMissingException(key));
+            Page parent = page(path, depth - 1).orElseThrow(() -> new PageMissingException(key));
             expected = parent.isBranch(slot) ? Optional.of(parent.hash(Page.SLOTS + slot)) : Optional.empty();
         }
-        Page page = Page.fromUntrustedBytes(value);
+        Page page = received.readUntrusted(value);
         require(expected.equals(Optional.of(page.hash())), key);
         // A page below the root must have more than a single leaf. Such a page would have the same hash as the leaf
         // itself, but later writes would change it differently, and this node's state root would diverge.
@@ -123,18 +120,44 @@ public final class StateAudit {
         return page.entries();
     }
 
-    private static int checkLeaf(ReadableState accepted, StateKey key, byte[] value) {
-        byte[] path = TreePages.pathOf(key);
-        SparseMerkleProof.Leaf leaf = new SparseMerkleProof.Leaf(Hash.of(path), Sha256.hash(value));
-        for (int depth = 0; depth <= MAX_DEPTH; depth++) {
-            Page page = TreePages.page(accepted, path, depth).orElseThrow(() -> new PageMissingException(key));
-            int slot = TreePages.nibble(path, depth);
-            if (!page.isBranch(slot)) {
-                require(page.singleLeaf(Page.SLOTS + slot).equals(Optional.of(leaf)), key);
-                return 0;
-            }
+    /**
+     * A page's hash does not distinguish a leaf from a child page with the same hash. If a peer disguised a leaf as a
+     * child page, the leaf's entry repairs the parent.
+     */
+    private void checkLeaf(Leaf leaf) {
+        byte[] path = Arrays.copyOf(leaf.hashes().bytes(), Hash.SIZE);
+        byte[] valueHash = Arrays.copyOfRange(leaf.hashes().bytes(), Hash.SIZE, 2 * Hash.SIZE);
+        int depth = 0;
+        Page page = page(path, depth).orElseThrow(() -> new PageMissingException(leaf.key()));
+        while (depth < MAX_DEPTH
+                && page.isBranch(TreePages.nibble(path, depth))
+                && page(path, depth + 1).isPresent()) {
+            page = page(path, ++depth).orElseThrow();
         }
-        throw new IllegalArgumentException("the entry " + key + " is not in the state");
+        int slot = TreePages.nibble(path, depth);
+        if (!page.isBranch(slot)) {
+            SparseMerkleProof.Leaf expected = new SparseMerkleProof.Leaf(Hash.of(path), Hash.of(valueHash));
+            require(page.singleLeaf(Page.SLOTS + slot).equals(Optional.of(expected)), leaf.key());
+            return;
+        }
+        Page alone = new Page();
+        alone.setLeaf(0, path, valueHash);
+        if (!page.hash(Page.SLOTS + slot).equals(alone.hash())) {
+            throw new PageMissingException(leaf.key());
+        }
+        page.setLeaf(slot, path, valueHash);
+        page.rehash();
+        accepted.put(TreePages.pageKey(path, depth), page.toBytes());
+    }
+
+    private Optional<Page> page(byte[] path, int depth) {
+        StateKey key = TreePages.pageKey(path, depth);
+        Read read = lastRead.get(depth);
+        if (read == null || !read.key().equals(key)) {
+            read = new Read(key, accepted.get(key).map(Page::fromBytes));
+            lastRead.put(depth, read);
+        }
+        return read.page();
     }
 
     private static void require(boolean condition, StateKey key) {

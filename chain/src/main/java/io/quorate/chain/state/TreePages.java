@@ -1,18 +1,18 @@
 package io.quorate.chain.state;
 
 import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.hash.Sha256;
 import io.quorate.protocol.port.MerkleState;
-import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.SortedState;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StateRange;
+import io.quorate.protocol.tree.LeafChange;
 import io.quorate.protocol.tree.Subtree;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /**
  * A state as a snapshot carries it: its entries, and before them its tree as {@linkplain Page pages}, which are
@@ -22,6 +22,9 @@ import java.util.Optional;
  * @param tree the same state
  */
 public record TreePages(SortedState values, MerkleState tree) implements SortedState {
+
+    /** A level in which a smaller share of the slots is empty gives no estimate. */
+    private static final int SLOTS_PER_EMPTY = 500;
 
     /** A range has either pages or entries, by its first key. */
     @Override
@@ -34,7 +37,7 @@ public record TreePages(SortedState values, MerkleState tree) implements SortedS
             Subtree root = new Subtree(node, 0);
             int height = root.leaf().isPresent() ? 1 : root.height();
             for (int level = 0; level * Page.LEVELS < height; level++) {
-                scan.visit(root, new byte[Hash.SIZE], level);
+                scan.visit(root, new byte[Hash.SIZE], level, false);
             }
             return scan.found;
         });
@@ -45,9 +48,34 @@ public record TreePages(SortedState values, MerkleState tree) implements SortedS
         values.close();
     }
 
+    /** Gives {@code action} the leaves in some accepted pages. */
+    public static void forLeaves(List<StateEntry> pages, Consumer<LeafChange> action) {
+        Page page = new Page();
+        pages.forEach(entry -> page.read(entry.value()).forLeaves(action));
+    }
+
+    /**
+     * Estimates the number of leaves from some pages of a level. Paths are hashes, so with an average of n leaves below
+     * each slot, the share of empty slots is e^-n. That holds only in the first level that has a result, as deeper ones
+     * lack many pages.
+     *
+     * @return empty if too few slots are empty
+     */
+    public static OptionalLong estimateLeaves(List<StateEntry> pages, int level) {
+        long slots = (long) Page.SLOTS * pages.size();
+        long empty = slots
+                - pages.stream()
+                        .mapToLong(page -> Page.fromBytes(page.value()).entries())
+                        .sum();
+        return empty == 0 || empty * SLOTS_PER_EMPTY < slots
+                ? OptionalLong.empty()
+                : OptionalLong.of((long) Math.scalb(StrictMath.log((double) slots / empty), Page.LEVELS * (level + 1)));
+    }
+
     /** Collects the pages of a range. It enters only subtrees that have one, so its work is bounded by its result. */
     private static final class Scan {
         private final List<StateEntry> found = new ArrayList<>();
+        private final Page page = new Page();
         private final StateRange range;
         private long remaining;
 
@@ -56,32 +84,39 @@ public record TreePages(SortedState values, MerkleState tree) implements SortedS
             this.remaining = bytes;
         }
 
-        /** @param path leads to the subtree; its other bits are 0 */
-        void visit(Subtree subtree, byte[] path, int level) {
+        /**
+         * Collects the pages of one level below a subtree.
+         *
+         * @param path leads to the subtree; its other bits are 0
+         * @param inside whether all these pages are known to be in the range
+         */
+        void visit(Subtree subtree, byte[] path, int level, boolean inside) {
             int depth = subtree.depth();
             int pageDepth = level * Page.LEVELS;
-            StateKey first = pageKey(path, level);
-            if (remaining <= 0
-                    || Arrays.compareUnsigned(first.toBytes(), range.to()) >= 0
-                    || Arrays.compareUnsigned(
-                                    pageKey(withBits(path, depth, pageDepth), level)
-                                            .toBytes(),
-                                    range.from())
-                            < 0
-                    || (level > 0 && depth + subtree.height() <= pageDepth)) {
+            if (remaining <= 0 || (level > 0 && depth + subtree.height() <= pageDepth)) {
                 return;
+            }
+            if (!inside) {
+                StateKey first = pageKey(path, level);
+                StateKey last = pageKey(withBits(path, depth, pageDepth), level);
+                if (Arrays.compareUnsigned(first.toBytes(), range.to()) >= 0
+                        || Arrays.compareUnsigned(last.toBytes(), range.from()) < 0) {
+                    return;
+                }
+                inside = range.contains(first) && range.contains(last);
             }
             if (depth < pageDepth) {
-                visit(subtree.child(0), path, level);
-                visit(subtree.child(1), withBits(path, depth, depth + 1), level);
+                visit(subtree.child(0), path, level, inside);
+                visit(subtree.child(1), withBits(path, depth, depth + 1), level, inside);
                 return;
             }
-            Page page = new Page();
+            StateKey key = pageKey(path, level);
+            page.clear();
             fill(page, Page.ROOT, subtree);
             page.rehash();
             byte[] bytes = page.toBytes();
-            found.add(new StateEntry(first, bytes));
-            remaining -= first.length() + bytes.length;
+            found.add(new StateEntry(key, bytes));
+            remaining -= key.length() + bytes.length;
         }
     }
 
@@ -109,18 +144,9 @@ public record TreePages(SortedState values, MerkleState tree) implements SortedS
         return copy;
     }
 
-    static byte[] pathOf(StateKey key) {
-        return Sha256.hash(key.toBytes()).toBytes();
-    }
-
     static int nibble(byte[] path, int depth) {
         int octet = path[depth >> 1];
         return (depth & 1) == 0 ? (octet >> 4) & 0xf : octet & 0xf;
-    }
-
-    /** A page among the entries that a receiver has accepted. */
-    static Optional<Page> page(ReadableState accepted, byte[] path, int depth) {
-        return accepted.get(pageKey(path, depth)).map(Page::fromBytes);
     }
 
     /** The key of a page: its depth in pages, and the nibbles of the path to it. */

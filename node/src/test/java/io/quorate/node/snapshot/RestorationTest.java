@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,6 +85,61 @@ class RestorationTest {
             }
         }
         assertThat(directory.resolve("restoring")).doesNotExist();
+    }
+
+    @Test
+    void theProgressRisesToOneAndGoesOnAfterAnInterruption() {
+        List<StateEntry> entries = sample.entries();
+        List<Double> shares = new ArrayList<>();
+        int third = entries.size() / 3;
+        for (List<StateEntry> run :
+                List.of(entries.subList(0, 2 * third), entries.subList(2 * third, entries.size()))) {
+            try (BasePath base = BasePath.open(directory);
+                    Restoration restoration = SnapshotService.restoration(LoadedChain.of(genesis), base)) {
+                restoration.observe(shares::add);
+                restoration.choose(offer.header());
+                for (int from = 0; from < run.size(); from += 20) {
+                    restoration.add(run.subList(from, Math.min(run.size(), from + 20)));
+                }
+            }
+        }
+
+        assertThat(shares).isSorted().containsOnlyOnce(1.0).endsWith(1.0);
+        assertThat(shares.get(shares.size() / 2)).isBetween(0.6, 0.9);
+    }
+
+    /** Its leaves are looked up in a set, which each process fills anew. Those that a peer has disguised are not in it. */
+    @Test
+    void aLargeStateIsCheckedAndResumedAlike() {
+        SnapshotSample large = new SnapshotSample()
+                .with(IntStream.range(0, 6_000)
+                        .mapToObj(i -> new StateEntry(StateKey.of("Mlarge" + i), new byte[] {(byte) i}))
+                        .toList());
+        List<StateEntry> all = large.entries();
+        List<StateEntry> pages =
+                all.stream().filter(entry -> !entry.key().isProven()).toList();
+        List<StateEntry> proven = all.subList(pages.size(), all.size());
+        List<StateEntry> tree = new ArrayList<>(SnapshotSample.disguised(pages.subList(0, 100)));
+        tree.addAll(pages);
+        tree.sort(Comparator.comparing(StateEntry::key));
+        try (BasePath base = BasePath.open(directory)) {
+            for (List<StateEntry> part :
+                    List.of(tree, proven.subList(0, 3_000), proven.subList(3_000, proven.size()))) {
+                try (Restoration restoration = SnapshotService.restoration(LoadedChain.of(genesis), base)) {
+                    restoration.choose(large.offer().header());
+                    StateKey last = part.get(part.size() - 1).key();
+                    assertThat(restoration.add(List.of(new StateEntry(last, new byte[3]))))
+                            .isPresent();
+                    assertThat(Files.exists(directory.resolve("restoring/leaves")))
+                            .isEqualTo(last.isProven());
+                    assertThat(restoration.add(part)).isEmpty();
+                }
+            }
+            try (Restoration restoration = SnapshotService.restoration(LoadedChain.of(genesis), base)) {
+                restoration.choose(large.offer().header());
+                assertThat(restoration.seal(large.offer())).isEmpty();
+            }
+        }
     }
 
     @Test

@@ -264,8 +264,12 @@ final class SnapshotSample {
 
     /** Adds {@link #EXTREMES} to the state. */
     SnapshotSample withExtremes() {
+        return with(EXTREMES);
+    }
+
+    SnapshotSample with(List<StateEntry> entries) {
         Overlay overlay = new Overlay(state);
-        EXTREMES.forEach(entry -> overlay.put(entry.key(), entry.value()));
+        entries.forEach(entry -> overlay.put(entry.key(), entry.value()));
         state.apply(StateChanges.of(state, overlay.changes()));
         stateRoot = state.root();
         offer = offer(HEIGHT);

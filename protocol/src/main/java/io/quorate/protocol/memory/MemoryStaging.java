@@ -1,6 +1,7 @@
 package io.quorate.protocol.memory;
 
 import io.quorate.protocol.port.BlockStore.Commit;
+import io.quorate.protocol.port.LeafSet;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StagingStore;
 import io.quorate.protocol.port.StagingStore.Beginning;
@@ -8,10 +9,14 @@ import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StateRange;
+import io.quorate.protocol.tree.LeafChange;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * A staging store in memory, and its area. Each write is a call of the disk, so a kill may come before and after it.
@@ -123,6 +128,22 @@ public final class MemoryStaging implements StagingStore, StagingStore.Area {
                     (key, value) -> value.ifPresentOrElse(bytes -> state.put(key, bytes), () -> state.remove(key)));
             progress = Optional.of(note);
         });
+    }
+
+    @Override
+    public LeafSet leafSet(long expected) {
+        Set<ByteBuffer> leaves = new TreeSet<>();
+        return new LeafSet() {
+            @Override
+            public void add(LeafChange leaf) {
+                leaves.add(ByteBuffer.wrap(leaf.bytes()));
+            }
+
+            @Override
+            public boolean contains(LeafChange leaf) {
+                return leaves.contains(ByteBuffer.wrap(leaf.bytes()));
+            }
+        };
     }
 
     @Override

@@ -1,9 +1,13 @@
 package io.quorate.protocol.port;
 
 import io.quorate.crypto.hash.Hash;
+import io.quorate.protocol.tree.LeafChange;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * How an application's state is transferred and verified: first its Merkle tree, level by level from the root, then the
@@ -19,8 +23,18 @@ public interface SnapshotLayout {
     /** Whether a receiver could verify all entries of a range. */
     boolean isProvable(StateRange range);
 
-    /** Verifies entries against a state root, given the entries that were accepted before. */
-    Audit audit(ReadableState accepted, Hash root, List<StateEntry> entries);
+    /**
+     * Verifies entries against a state root, given the entries that were accepted before.
+     *
+     * @param known true only for leaves that {@link #forLeaves} has given. For these the tree is not read again
+     */
+    Audit audit(ReadableState accepted, Hash root, List<StateEntry> entries, Predicate<LeafChange> known);
+
+    /** Gives {@code action} leaves of the accepted tree, ordered by the first byte of their paths: of a large tree, all. */
+    void forLeaves(SortedState accepted, Consumer<LeafChange> action);
+
+    /** About how many proven entries the state has; empty until enough of its tree was accepted. */
+    OptionalLong estimateEntries(SortedState accepted);
 
     /**
      * Whether the current epoch of a complete state began with this certified block.

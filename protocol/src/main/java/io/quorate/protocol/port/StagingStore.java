@@ -56,6 +56,9 @@ public interface StagingStore extends SortedState {
     /** Writes entries atomically with a note of the progress. */
     void put(StateChanges entries, byte[] progress);
 
+    /** Creates an empty set with room for about so many leaves. It ends when the store is closed. */
+    LeafSet leafSet(long expected);
+
     /** Deletes the entries from one key on up to another one, which stays. */
     void delete(byte[] from, byte[] to);
 

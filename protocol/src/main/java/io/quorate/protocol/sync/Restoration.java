@@ -3,6 +3,8 @@ package io.quorate.protocol.sync;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
+import io.quorate.protocol.port.LeafSet;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.SnapshotLayout;
 import io.quorate.protocol.port.StagingStore;
 import io.quorate.protocol.port.StagingStore.Beginning;
@@ -10,6 +12,7 @@ import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StateRange;
+import io.quorate.protocol.tree.LeafChange;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.Receipt.Step;
@@ -18,6 +21,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -26,12 +31,22 @@ import java.util.stream.Stream;
  * before it is kept; the caller has verified that block. An interrupted restoration is resumed. Not thread-safe.
  */
 public final class Restoration implements AutoCloseable {
+    /** About the share of the time that the tree takes, before the entries. */
+    private static final double TREE_SHARE = 0.6;
+
+    private static final int MIN_COPIED_LEAVES = 2_000;
+
     private final Supplier<Commit> genesis;
     private final SnapshotLayout layout;
     private final StagingStore.Area area;
     private Optional<StagingStore> staging = Optional.empty();
     private Optional<BlockHeader> current = Optional.empty();
     private long missing;
+    private Optional<LeafSet> leaves = Optional.empty();
+    private Optional<DoubleConsumer> observer = Optional.empty();
+
+    /** The estimated number of proven entries; 0 while it is unknown. */
+    private long expected;
 
     /**
      * Touches the disk only when it is used.
@@ -42,6 +57,29 @@ public final class Restoration implements AutoCloseable {
         this.genesis = genesis;
         this.layout = layout;
         this.area = area;
+    }
+
+    /** After each part, tells the observer about which share of the state is staged. It is 1 only if all is. */
+    public void observe(DoubleConsumer staged) {
+        observer = Optional.of(staged);
+    }
+
+    /** The number of missing entries rises to that of all proven ones while the tree arrives, and then falls to 0. */
+    private double stagedShare() {
+        if (missing == 0) {
+            return 1;
+        }
+        double known = expected() == 0 ? 0 : Math.min(1, (double) missing / expected);
+        boolean hasEntries =
+                layout.provenEntries().stream().anyMatch(range -> last(range).isPresent());
+        return hasEntries && expected > 0 ? 1 - (1 - TREE_SHARE) * known : TREE_SHARE * known;
+    }
+
+    private long expected() {
+        if (expected == 0) {
+            expected = layout.estimateEntries(staging()).orElse(0);
+        }
+        return expected;
     }
 
     SnapshotLayout layout() {
@@ -95,13 +133,42 @@ public final class Restoration implements AutoCloseable {
     /** Verifies entries and keeps them; or keeps none, and returns why. */
     public Optional<SnapshotLayout.Audit.Invalid> add(List<StateEntry> entries) {
         SnapshotLayout.Audit audit =
-                layout.audit(staging().state(), current.orElseThrow().stateRoot(), entries);
+                layout.audit(stagedBefore(entries), current.orElseThrow().stateRoot(), entries, knownLeaves(entries));
         if (audit instanceof SnapshotLayout.Audit.Valid valid) {
             missing += valid.missing();
             staging().put(valid.changes(), progress());
+            observer.ifPresent(listening -> listening.accept(stagedShare()));
             return Optional.empty();
         }
         return Optional.of((SnapshotLayout.Audit.Invalid) audit);
+    }
+
+    /**
+     * Entries arrive in the order of their keys, so each needs another page of the tree. When the first ones come, the
+     * leaves are therefore copied to a set, in which a lookup is several times cheaper than in the store.
+     */
+    private Predicate<LeafChange> knownLeaves(List<StateEntry> entries) {
+        if (leaves.isEmpty()
+                && missing >= MIN_COPIED_LEAVES
+                && !entries.isEmpty()
+                && entries.get(0).key().isProven()) {
+            LeafSet set = staging().leafSet(Math.max(missing, expected()));
+            layout.forLeaves(staging(), set::add);
+            leaves = Optional.of(set);
+        }
+        return leaves.<Predicate<LeafChange>>map(set -> set::contains).orElse(leaf -> false);
+    }
+
+    /** The staged state. Usually no key from the first to the last of these entries is staged, which takes only one read to find out. */
+    private ReadableState stagedBefore(List<StateEntry> entries) {
+        ReadableState staged = staging().state();
+        if (entries.isEmpty()) {
+            return staged;
+        }
+        StateRange span = new StateRange(
+                entries.get(0).key().toBytes(),
+                entries.get(entries.size() - 1).key().toBytes());
+        return last(span).isPresent() ? staged : key -> span.contains(key) ? Optional.empty() : staged.get(key);
     }
 
     /** Whether all entries are staged. */
@@ -157,5 +224,7 @@ public final class Restoration implements AutoCloseable {
         staging.ifPresent(StagingStore::close);
         staging = Optional.empty();
         current = Optional.empty();
+        leaves = Optional.empty();
+        expected = 0;
     }
 }

@@ -29,6 +29,10 @@ public abstract non-sealed class Branch implements TreeNode {
         return summary;
     }
 
+    final int height() {
+        return 1 + Math.max(Byte.toUnsignedInt(summary[HEIGHTS]), Byte.toUnsignedInt(summary[HEIGHTS + 1]));
+    }
+
     /** The left (0) or right (1) child. It may be read from a disk, at each call. */
     public abstract TreeNode child(int side);
 

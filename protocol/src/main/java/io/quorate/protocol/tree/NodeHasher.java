@@ -22,11 +22,9 @@ final class NodeHasher {
         if (node instanceof Bucket bucket) {
             return hash(bucket, 0, bucket.count(), depth, out, offset);
         }
-        byte[] summary = ((Branch) node).summary();
-        hashPair(NODE_TAG, summary, 0, out, offset);
-        return 1
-                + Math.max(
-                        Byte.toUnsignedInt(summary[Branch.HEIGHTS]), Byte.toUnsignedInt(summary[Branch.HEIGHTS + 1]));
+        Branch branch = (Branch) node;
+        hashPair(NODE_TAG, branch.summary(), 0, out, offset);
+        return branch.height();
     }
 
     private int hash(Bucket bucket, int from, int to, int depth, byte[] out, int offset) {

@@ -20,7 +20,10 @@ public record Subtree(TreeNode node, int depth) {
 
     /** The number of levels, from this one down, that have an inner node. */
     public int height() {
-        return new NodeHasher().hash(node, depth, new byte[Hash.SIZE], 0);
+        if (node instanceof Branch branch) {
+            return branch.height();
+        }
+        return isInner() ? 1 + Math.max(child(0).height(), child(1).height()) : 0;
     }
 
     /** Whether it has at least two leaves. */

@@ -3,6 +3,7 @@ package io.quorate.storage.snapshot;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.BlockStore.EpochStart;
+import io.quorate.protocol.port.LeafSet;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StagingStore;
 import io.quorate.protocol.port.StateChanges;
@@ -19,11 +20,11 @@ import io.quorate.storage.BasePath;
 import io.quorate.storage.Records;
 import io.quorate.storage.Records.HeadMark;
 import io.quorate.storage.blocks.RocksBlockStore;
+import io.quorate.storage.files.DiskDirectory;
 import io.quorate.storage.rocks.Column;
 import io.quorate.storage.rocks.Database;
 import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.state.RocksStateDisk;
-import io.quorate.storage.state.StateCache;
 import io.quorate.storage.state.StateView;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -42,22 +43,21 @@ public final class StoreRestorer implements StagingStore {
 
     private final BasePath base;
     private final Database database;
-    private final StateCache cache;
+    private Optional<LeafFile> leaves = Optional.empty();
     private boolean open = true;
 
     /** The root of the tree that was built last, unless an entry has changed since. */
     private Optional<Hash> builtRoot = Optional.empty();
 
-    private StoreRestorer(BasePath base, Database database, RocksLimits limits) {
+    private StoreRestorer(BasePath base, Database database) {
         this.base = base;
-        this.cache = new StateCache(limits.cacheBytes() / 3);
         this.database = database;
     }
 
     /**
      * Begins to restore the store of a base path, or resumes after an interruption.
      *
-     * @param limits those of its database. It also caches entries on the heap, in a third of that memory
+     * @param limits those of its database
      */
     public static StoreRestorer open(BasePath base, ChainId chain, RocksLimits limits) {
         RocksBlockStore.refuseRemains(base);
@@ -73,7 +73,7 @@ public final class StoreRestorer implements StagingStore {
         try {
             Database database = Database.open(own.database(), base.libraryFallback(), limits);
             RocksBlockStore.checkChain(own, database, chain);
-            StoreRestorer restorer = new StoreRestorer(own, database, limits);
+            StoreRestorer restorer = new StoreRestorer(own, database);
             opened = true;
             if (restorer.progress().isPresent()
                     || restorer.last(new byte[] {0}, new byte[] {-1}).isEmpty()) {
@@ -98,7 +98,7 @@ public final class StoreRestorer implements StagingStore {
 
     @Override
     public ReadableState state() {
-        return key -> cache.get(key, missed -> database.get(Column.ofState(missed.toBytes()), missed.toBytes()));
+        return key -> database.get(Column.ofState(key.toBytes()), key.toBytes());
     }
 
     @Override
@@ -115,7 +115,7 @@ public final class StoreRestorer implements StagingStore {
     public void put(StateChanges entries, byte[] progress) {
         builtRoot = Optional.empty();
         try (Database.Changes changes = database.new Changes()) {
-            entries.entries().forEach((key, value) -> {
+            entries.forEach((key, value) -> {
                 if (value.isPresent()) {
                     changes.put(Column.ofState(key.toBytes()), key.toBytes(), value.get());
                 } else {
@@ -125,7 +125,19 @@ public final class StoreRestorer implements StagingStore {
             changes.put(Column.META, PROGRESS, progress);
             changes.write();
         }
-        cache.commit(entries.entries());
+    }
+
+    @Override
+    public LeafSet leafSet(long expected) {
+        closeLeaves();
+        LeafFile file = new LeafFile(new DiskDirectory(base.root(), false), expected);
+        leaves = Optional.of(file);
+        return file;
+    }
+
+    private void closeLeaves() {
+        leaves.ifPresent(LeafFile::close);
+        leaves = Optional.empty();
     }
 
     @Override
@@ -136,7 +148,6 @@ public final class StoreRestorer implements StagingStore {
             changes.deleteRange(Column.TRANSACTIONS, from, to);
             changes.write();
         }
-        cache.clear();
     }
 
     /** Builds the tree of the entries that are written, and returns its root. */
@@ -153,6 +164,7 @@ public final class StoreRestorer implements StagingStore {
         Block head = beginning.head();
         EpochStart epoch = beginning.epoch();
         StateRange pages = StagingStore.treeRange();
+        closeLeaves(); // the tree takes their space
         if (!builtRoot.orElseGet(this::buildTree).equals(head.header().stateRoot())) {
             throw abandon(head);
         }
@@ -218,6 +230,7 @@ public final class StoreRestorer implements StagingStore {
             open = false;
             database.close();
             base.close();
+            closeLeaves();
         }
     }
 }

@@ -65,6 +65,9 @@ public final class StateView implements StateSnapshot {
     @Override
     public List<StateEntry> entries(byte[] from, byte[] to, int bytes) {
         NavigableSet<StateKey> left = changed(StateKey.of(from), StateKey.of(to));
+        if (left.isEmpty()) {
+            return entries(view.range(Column.STATE, from, to, bytes));
+        }
         byte[] next = from;
         List<StateEntry> entries = new ArrayList<>();
         long read = 0;

@@ -88,7 +88,8 @@ public final class SnapshotTarget implements FuzzTarget {
     }
 
     private boolean passesAudit(ReadableState staged, Part part) {
-        var audit = new ChainSnapshots().audit(staged, sample.offer().header().stateRoot(), part.entries());
+        var audit =
+                new ChainSnapshots().audit(staged, sample.offer().header().stateRoot(), part.entries(), leaf -> false);
         if (!(audit instanceof SnapshotLayout.Audit.Valid valid)) {
             return false;
         }

@@ -20,8 +20,8 @@ import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.plugin.NodePlugin;
 import io.quorate.node.rpc.server.RpcServer;
-import io.quorate.node.rpc.server.StartupServer;
 import io.quorate.node.runtime.Node;
+import io.quorate.protocol.limits.LimitTree;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -30,6 +30,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -96,7 +97,7 @@ public final class Servers implements AutoCloseable {
                     url(config.rpc().tls().isPresent() ? "https" : "http", rpc.address()),
                     loopbackOnly(rpc.address(), "--rpc-external"));
             plugins.forEach(plugin -> plugin.start(node, config));
-            MetricsServer metrics = metrics(config, node);
+            MetricsServer metrics = metrics(config, node::scrape, node.limits());
             opened.push(metrics);
             LOG.info(
                     "serving metrics on {}/metrics{}",
@@ -114,7 +115,7 @@ public final class Servers implements AutoCloseable {
      * twice.
      */
     private static Node startNode(NodeConfig config, KeySource keys, List<NodePlugin> plugins) {
-        try (StartupServer startup = new StartupServer(config.rpc().listen())) {
+        try (StartupServers startup = new StartupServers(config)) {
             return Node.start(
                     config,
                     () -> {
@@ -124,7 +125,7 @@ public final class Servers implements AutoCloseable {
                         return keys.get();
                     },
                     Runnable::run,
-                    step -> report(startup, step, config));
+                    startup::report);
         } catch (OperatorException | KeystoreException first) {
             Problems problems = new Problems();
             problems.add(first);
@@ -132,14 +133,6 @@ public final class Servers implements AutoCloseable {
                 StartChecks.run(config, keys, problems);
             }
             throw problems.refusal();
-        }
-    }
-
-    private static void report(StartupServer startup, String step, NodeConfig config) {
-        try {
-            startup.report(step, RpcAccess.certificate(config));
-        } catch (IOException e) {
-            throw cannotListen("RPC port " + config.rpc().listen().getPort(), "--rpc-port", e);
         }
     }
 
@@ -175,12 +168,12 @@ public final class Servers implements AutoCloseable {
                 : "";
     }
 
-    private static MetricsServer metrics(NodeConfig config, Node node) {
+    static MetricsServer metrics(NodeConfig config, Supplier<String> scrape, LimitTree limits) {
         MetricsPort port = new MetricsPort(config);
         NodeConfig.Metrics wanted = port.wanted();
         MetricsServer server;
         try {
-            server = MetricsServer.startOrSearch(wanted.listen(), wanted.fallback(), node::scrape, node.limits());
+            server = MetricsServer.startOrSearch(wanted.listen(), wanted.fallback(), scrape, limits);
         } catch (IOException e) {
             throw cannotListen("metrics port " + wanted.listen().getPort(), "--prometheus-port", e);
         }

@@ -33,6 +33,7 @@ public final class HealthMonitor {
     private final InstantSource wall;
 
     private SyncStatus sync = new SyncStatus.Following();
+    private Supplier<String> syncProgress = () -> "";
     private volatile Progress progress = Progress.STARTING;
     private volatile Duration clockOffset = Duration.ZERO;
     private volatile Tip tip;
@@ -81,8 +82,9 @@ public final class HealthMonitor {
     }
 
     /** Records the status of snapshot sync, which alone can prove that the node is left behind. */
-    public synchronized void onSyncStatus(SyncStatus status) {
+    public synchronized void onSyncStatus(SyncStatus status, SnapshotProgress fetched) {
         sync = status;
+        syncProgress = fetched::suffix;
     }
 
     /** The progress at the last check. Does not block. */
@@ -136,8 +138,9 @@ public final class HealthMonitor {
                         || progress == Progress.LEFT_BEHIND
                         || progress == Progress.UPGRADE_REQUIRED;
         List<ValidatorHealth> validators = activity.assess(set, replica.self(), peers, progress);
-        Optional<LeftBehindText.Explanation> leftBehind =
-                progress == Progress.LEFT_BEHIND ? LeftBehindText.of(sync, tip.height()) : Optional.empty();
+        Optional<LeftBehindText.Explanation> leftBehind = progress == Progress.LEFT_BEHIND
+                ? LeftBehindText.of(sync, syncProgress.get(), tip.height())
+                : Optional.empty();
         Optional<String> reason = switch (progress) {
             case FINALIZING, CATCHING_UP, STOPPED -> Optional.empty();
             case BEFORE_GENESIS ->
@@ -190,7 +193,7 @@ public final class HealthMonitor {
         if (tip.advanced() && now - tip.proposedNanos() <= timeoutNanos()) {
             return Progress.FINALIZING;
         }
-        if (LeftBehindText.of(sync, tip.height()).isPresent()) {
+        if (LeftBehindText.of(sync, "", tip.height()).isPresent()) {
             return Progress.LEFT_BEHIND;
         }
         if (tip.advanced() && recent && replica.syncTarget().isPresent()) {

@@ -11,12 +11,16 @@ public final class LeftBehindText {
     /** Why the node is left behind, and what to do about it. */
     record Explanation(String reason, String remedy) {}
 
-    /** Returns the explanation if the status says that the node at this height is left behind. */
-    static Optional<Explanation> of(SyncStatus status, long height) {
+    /**
+     * Returns the explanation if the status says that the node at this height is left behind.
+     *
+     * @param progress see {@link SnapshotProgress#suffix}
+     */
+    static Optional<Explanation> of(SyncStatus status, String progress, long height) {
         String reason = "this node is left behind at height " + height + ": no peer serves the next block, and ";
         if (status instanceof SyncStatus.Downloading download) {
             return Optional.of(new Explanation(
-                    reason + "it is fetching the snapshot of block " + download.snapshot(),
+                    reason + "it is fetching the snapshot of block " + download.snapshot() + progress,
                     "wait: the node restarts from the snapshot when it is verified"));
         }
         if (status instanceof SyncStatus.Restored restored) {

@@ -24,6 +24,7 @@ import io.quorate.node.health.Participation;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
+import io.quorate.node.health.SnapshotProgress;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.metrics.NodeMetrics;
 import io.quorate.node.metrics.RpcMetrics;
@@ -56,8 +57,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,7 +85,7 @@ public final class Node implements NodeService, AutoCloseable {
      * @throws OperatorException with one line for the operator, if the node cannot start
      */
     public static Node start(NodeConfig config, Supplier<NodeKeys> keys) {
-        return start(config, keys, Runnable::run, step -> {});
+        return start(config, keys, Runnable::run, (step, progress) -> {});
     }
 
     /**
@@ -97,7 +98,10 @@ public final class Node implements NodeService, AutoCloseable {
      *     "fetching a snapshot"
      */
     public static Node start(
-            NodeConfig config, Supplier<NodeKeys> keys, Executor consensusStart, Consumer<String> onLongStep) {
+            NodeConfig config,
+            Supplier<NodeKeys> keys,
+            Executor consensusStart,
+            BiConsumer<String, SnapshotProgress> onLongStep) {
         return Resources.open(
                 resources -> new Node(new Wiring(config, keys, consensusStart, onLongStep, resources), resources));
     }

@@ -8,6 +8,7 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.health.DiskMonitor;
+import io.quorate.node.health.SnapshotProgress;
 import io.quorate.node.snapshot.SnapshotService;
 import io.quorate.protocol.sync.SyncConfig;
 import io.quorate.storage.BasePath;
@@ -15,7 +16,7 @@ import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.journal.FileSigningJournal;
 import io.quorate.storage.journal.JournalLimits;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** Opens what a node has on disk: the base path, the keys, the block store and the signing journal. */
@@ -36,7 +37,7 @@ final class StorageWiring {
             LoadedChain loaded,
             SignatureScheme scheme,
             Supplier<NodeKeys> keySource,
-            Consumer<String> onLongStep,
+            BiConsumer<String, SnapshotProgress> onLongStep,
             Resources resources) {
         NodeConfig config = node.config;
         this.base = resources.add(BasePath.lock(config.storage().basePath()));
@@ -55,7 +56,8 @@ final class StorageWiring {
                 loaded,
                 base,
                 config.memory(),
-                keys.consensus()::holds);
+                keys.consensus()::holds,
+                new SnapshotProgress(System::nanoTime));
         this.store = resources.add(
                 opener.open(sync, () -> PeerNetworks.create(config, keys, scheme, node.limits), onLongStep));
         resources.add(this::flushIfAsked);

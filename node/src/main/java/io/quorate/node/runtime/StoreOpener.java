@@ -4,6 +4,7 @@ import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.node.errors.Problems;
+import io.quorate.node.health.SnapshotProgress;
 import io.quorate.node.log.PeerLog;
 import io.quorate.node.snapshot.SnapshotBootstrap;
 import io.quorate.node.snapshot.SnapshotService;
@@ -19,7 +20,7 @@ import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.snapshot.StagingDirectory;
 import io.quorate.storage.tree.TreeDamageException;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -93,20 +94,24 @@ final class StoreOpener implements AutoCloseable {
     }
 
     /** @param network creates a network to fetch a snapshot from */
-    RocksBlockStore open(SnapshotService.Setup sync, Supplier<PeerNetwork> network, Consumer<String> onLongStep) {
+    RocksBlockStore open(
+            SnapshotService.Setup sync,
+            Supplier<PeerNetwork> network,
+            BiConsumer<String, SnapshotProgress> onLongStep) {
         base.create();
         installSealed();
         if (fetches(height())) {
-            onLongStep.accept("fetching a snapshot");
+            onLongStep.accept("fetching a snapshot", sync.progress());
             SnapshotBootstrap.run(sync, network.get(), new PeerLog(System::nanoTime)::refused);
             installSealed();
+            sync.progress().reset();
             requireInheritedState();
         }
         Optional<RocksBlockStore> checked = stored;
         stored = Optional.empty();
         checked.flatMap(RocksBlockStore::treeDamage).ifPresent(damage -> {
             logRebuild(damage);
-            onLongStep.accept("rebuilding its state tree");
+            onLongStep.accept("rebuilding its state tree", sync.progress());
         });
         if (!base.hasDatabase()) {
             LOG.info("{} has no database, so this node begins a new one", base.root());

@@ -6,7 +6,9 @@ import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
+import io.quorate.node.health.SnapshotProgress;
 import io.quorate.node.log.StartupLog;
+import io.quorate.node.metrics.SnapshotMetrics;
 import io.quorate.node.signer.SignerClient;
 import io.quorate.node.snapshot.SnapshotService;
 import io.quorate.protocol.sync.SyncStatus;
@@ -15,7 +17,7 @@ import io.quorate.storage.snapshot.Snapshots;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -48,7 +50,7 @@ final class Wiring {
             NodeConfig config,
             Supplier<NodeKeys> keySource,
             Executor consensusStart,
-            Consumer<String> onLongStep,
+            BiConsumer<String, SnapshotProgress> onLongStep,
             Resources resources) {
         this.node = new NodeContext(config);
         LoadedChain loaded = Chains.load(node.genesis, config.modules());
@@ -130,7 +132,7 @@ final class Wiring {
     }
 
     private void onSyncStatus(SyncStatus status) {
-        monitoring.health.onSyncStatus(status);
+        monitoring.health.onSyncStatus(status, storage.sync.progress());
         node.termination.onSyncStatus(status);
     }
 
@@ -159,6 +161,8 @@ final class Wiring {
                         maintenance::savedSnapshots,
                         maintenance::failedSnapshots,
                         () -> snapshots.offered().orElse(Height.ZERO).number());
+        SnapshotMetrics.show(
+                storage.sync.progress(), monitoring.instruments.metrics().registry());
         replica.epochs.onStart();
         // The members' keys are read before the port opens, so that the first handshakes are judged by them.
         admission.refresh();

@@ -6,6 +6,7 @@ import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.network.p2p.PeerNetwork;
+import io.quorate.node.health.SnapshotProgress;
 import io.quorate.node.memory.MemoryBudget;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
@@ -59,6 +60,7 @@ public final class SnapshotService implements AutoCloseable {
     private static final int MIN_MESSAGE_BYTES = 64 * 1024;
 
     private static final int MAX_OFFER_ATTEMPTS = 5;
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
 
     private final SyncConfig config;
     private final PeerNetwork network;
@@ -76,6 +78,8 @@ public final class SnapshotService implements AutoCloseable {
 
     private final Consumer<SyncStatus> onStatus;
     private final Consumer<Throwable> onFatal;
+    private final SnapshotProgress progress;
+    private long loggedNanos;
     private Map<PeerId, Optional<PublicKey>> peers = Map.of();
 
     /** The ticks that the thread sleeps through, if it has started. */
@@ -91,6 +95,7 @@ public final class SnapshotService implements AutoCloseable {
      * What snapshot sync needs of a node besides its store and network.
      *
      * @param own whether a consensus key is this node's
+     * @param progress is kept up to date while a snapshot is fetched
      */
     public record Setup(
             SyncConfig config,
@@ -98,7 +103,8 @@ public final class SnapshotService implements AutoCloseable {
             LoadedChain chain,
             BasePath base,
             MemoryBudget memory,
-            Predicate<PublicKey> own) {}
+            Predicate<PublicKey> own,
+            SnapshotProgress progress) {}
 
     /**
      * Creates the service. It must be closed before the store.
@@ -131,12 +137,15 @@ public final class SnapshotService implements AutoCloseable {
                                 .and(Level.PUBLIC, bytes));
         this.onStatus = onStatus;
         this.onFatal = onFatal;
+        this.progress = setup.progress();
+        Restoration restoration = restoration(setup.chain(), setup.base(), setup.memory());
+        restoration.observe(this::onStaged);
         this.sync = new SnapshotSync(
                 config,
                 rules,
                 setup.votes(),
                 store,
-                restoration(setup.chain(), setup.base(), setup.memory()),
+                restoration,
                 outbound,
                 network.peerLimits(),
                 network::isNamed,
@@ -294,6 +303,10 @@ public final class SnapshotService implements AutoCloseable {
             SyncStatus before = sync.status();
             sync.step(new BlockTime(System.currentTimeMillis()), input);
             if (!sync.status().equals(before)) {
+                if (!(sync.status() instanceof SyncStatus.Restored)) {
+                    progress.reset();
+                }
+                loggedNanos = System.nanoTime();
                 log(sync.status());
                 onStatus.accept(sync.status());
             }
@@ -314,6 +327,16 @@ public final class SnapshotService implements AutoCloseable {
         }
         oldest = server.oldest();
         offered = server.offered();
+    }
+
+    private void onStaged(double share) {
+        progress.staged(share);
+        if (share == 1) {
+            LOG.info("all entries have arrived: building the state tree{}", progress.suffix());
+        } else if (System.nanoTime() - loggedNanos >= PROGRESS_INTERVAL.toNanos()) {
+            loggedNanos = System.nanoTime();
+            LOG.info("fetching the snapshot{}", progress.suffix());
+        }
     }
 
     private static void log(SyncStatus status) {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class LongStartTest {
     private final int port = TestPeer.freePort();
+    private final int metricsPort = TestPeer.freePort();
     private HttpClient http;
 
     @Test
@@ -50,6 +51,8 @@ class LongStartTest {
                             "snapshot",
                             "rpc-port",
                             String.valueOf(port),
+                            "prometheus-port",
+                            String.valueOf(metricsPort),
                             "rpc-tls-cert",
                             tls.certificate().toString(),
                             "rpc-tls-key",
@@ -63,12 +66,14 @@ class LongStartTest {
                 assertThat(send(request("/health")).statusCode()).isEqualTo(503);
                 assertThat(send(request("/ready")).statusCode()).isEqualTo(503);
                 assertThat(call()).contains("-32005", "the node is fetching a snapshot");
+                cluster.await("dave serves metrics", () -> metrics().contains("snapshot_sync_progress_ratio 0.0"));
 
                 cluster.start("alice", alice);
                 try (ClusterNode started = start.get(2, TimeUnit.MINUTES)) {
                     assertThat(started.rpcPort()).isEqualTo(port);
                     assertThat(isLive()).isTrue();
                     assertThat(call()).contains("\"result\"");
+                    assertThat(metrics()).contains("snapshot_sync_progress_ratio 0.0", "finality_height");
                 }
             } finally {
                 start.cancel(true);
@@ -81,6 +86,17 @@ class LongStartTest {
             return send(request("/live")).statusCode() == 200;
         } catch (IOException e) {
             return false;
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private String metrics() {
+        try {
+            return send(HttpRequest.newBuilder(URI.create("http://localhost:" + metricsPort + "/metrics")))
+                    .body();
+        } catch (IOException e) {
+            return "";
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }

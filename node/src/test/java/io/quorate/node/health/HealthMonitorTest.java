@@ -38,6 +38,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -294,11 +295,24 @@ class HealthMonitorTest {
     @Test
     void snapshotSyncSaysThatANodeIsLeftBehindAndWhatToDo() {
         node.monitor.onSyncStatus(
-                new SyncStatus.Blocked(SyncStatus.Obstacle.TRUST_EXPIRED, new Height(900), new Height(850)));
+                new SyncStatus.Blocked(SyncStatus.Obstacle.TRUST_EXPIRED, new Height(900), new Height(850)),
+                new SnapshotProgress(() -> 0));
 
         assertThat(reasonAmong(7)).contains("left behind at height 7", "evidence window");
         assertThat(health.remedy().orElseThrow()).contains("850", "--trusted");
         assertThat(health.progress()).isEqualTo(Progress.LEFT_BEHIND);
+    }
+
+    @Test
+    void aNodeThatIsLeftBehindSaysHowFarItsSnapshotIs() {
+        AtomicLong nanos = new AtomicLong();
+        SnapshotProgress progress = new SnapshotProgress(nanos::get);
+        node.monitor.onSyncStatus(new SyncStatus.Downloading(new Height(900), 1), progress);
+        progress.staged(0);
+        nanos.set(Duration.ofMinutes(10).toNanos());
+        progress.staged(0.5);
+
+        assertThat(reasonAmong(7)).contains("the snapshot of block 900 (40 % done, about 15 min left)");
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.quorate.node.health.CertificateStatus;
 import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeSigning;
+import io.quorate.node.health.SnapshotProgress;
 import io.quorate.node.rpc.RpcHarness;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.file.Path;
@@ -48,6 +49,7 @@ public final class MetricsFixture {
         metrics.showOverdue(() -> false);
         metrics.showDisk(() -> DiskHealth.GOOD);
         metrics.showSnapshots(() -> 0, () -> 0, () -> 0);
+        SnapshotMetrics.show(new SnapshotProgress(() -> 0), metrics.registry());
         metrics.showDatabase(() -> 0, () -> 0);
         return metrics;
     }

@@ -20,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Answers on the RPC port during a step of the start that may take hours, when there is no node to serve yet
@@ -42,15 +43,14 @@ public final class StartupServer implements AutoCloseable {
     /**
      * Listens until {@link #close}, and reports this step in place of an earlier one.
      *
-     * @param step completes the sentence "the node is"
+     * @param step completes the sentence "the node is", for each answer
      * @param tls the certificate, if the port serves TLS
      * @throws IOException if it cannot listen
      */
-    public void report(String step, Optional<TlsFiles> tls) throws IOException {
+    public void report(Supplier<String> step, Optional<TlsFiles> tls) throws IOException {
         close();
         Service service = new Service(
-                "the node is " + step
-                        + ", and serves no calls yet: follow its progress in its log, or use another node",
+                () -> "the node is " + step.get() + ", and serves no calls yet: wait, or use another node",
                 tls.map(TlsFiles::context));
         http = Optional.of(HttpServer.start(
                 "rpc-startup", 1, bind, LIMITS, HttpServer.Port.RPC, new LimitTree(Clocks.system()), service));
@@ -63,7 +63,7 @@ public final class StartupServer implements AutoCloseable {
         http = Optional.empty();
     }
 
-    private record Service(String reason, Optional<SslContext> tls) implements HttpService {
+    private record Service(Supplier<String> reason, Optional<SslContext> tls) implements HttpService {
         @Override
         public Optional<HttpAnswer> refuse(HttpHead head) {
             return Optional.empty();
@@ -73,14 +73,14 @@ public final class StartupServer implements AutoCloseable {
         public CompletableFuture<HttpAnswer> serve(HttpHead head, byte[] body) {
             if (head.path().equals("/") && head.method().equals(HttpMethod.POST)) {
                 // This error tells a client that its call had no effect, so it may send even a write to another node.
-                return JsonRpc.refuseUnread(RpcError.of(ErrorCode.OVERLOADED, reason))
+                return JsonRpc.refuseUnread(RpcError.of(ErrorCode.OVERLOADED, reason.get()))
                         .thenApply(json -> HttpAnswer.json(CallStatus.ofRefusal(head), json.orElseThrow()));
             }
             return CompletableFuture.completedFuture(
                     switch (head.path()) {
                         case Probe.LIVE -> Probe.brief(true);
                         case Probe.HEALTH, Probe.READY -> Probe.brief(false);
-                        default -> HttpAnswer.text(HttpResponseStatus.SERVICE_UNAVAILABLE, reason);
+                        default -> HttpAnswer.text(HttpResponseStatus.SERVICE_UNAVAILABLE, reason.get());
                     });
         }
     }

@@ -35,7 +35,10 @@ record EmbeddedValidator(Node node, Optional<RpcServer> rpc, List<Runnable> cons
         NodeConfig config = NodeConfig.of(Settings.of(Optional.of(home.settings()), Map.of(), Map.of()), Map.of());
         List<Runnable> consensusStarts = new CopyOnWriteArrayList<>();
         Node node = Node.start(
-                config, () -> NodeKeys.load(config, Map.of(), ScryptCost.DEFAULT), consensusStarts::add, step -> {});
+                config,
+                () -> NodeKeys.load(config, Map.of(), ScryptCost.DEFAULT),
+                consensusStarts::add,
+                (step, progress) -> {});
         try {
             return new EmbeddedValidator(
                     node, servesRpc ? Optional.of(serve(node, config)) : Optional.empty(), consensusStarts);

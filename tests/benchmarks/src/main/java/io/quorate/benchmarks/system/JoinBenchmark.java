@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -63,9 +64,21 @@ public final class JoinBenchmark implements Callable<Integer> {
     private Path build = Path.of("");
 
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new JoinBenchmark())
-                .setOverwrittenOptionsAllowed(true)
-                .execute(arguments));
+        Thread main = Thread.currentThread();
+        CompletableFuture<Integer> status = new CompletableFuture<>();
+        // After a signal, the measurement ends its nodes and deletes its files.
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            main.interrupt();
+            status.join();
+        }));
+        try {
+            status.complete(new CommandLine(new JoinBenchmark())
+                    .setOverwrittenOptionsAllowed(true)
+                    .execute(arguments));
+        } finally {
+            status.complete(1);
+        }
+        System.exit(status.join());
     }
 
     @Override
@@ -108,13 +121,16 @@ public final class JoinBenchmark implements Callable<Integer> {
     }
 
     /** The genesis file is written last, and so marks the state as complete. */
-    private void fill(Path data, Path chain) throws IOException {
+    private void fill(Path data, Path chain) throws IOException, InterruptedException {
         byte[] file = GenesisFile.write(GrowingChain.genesis());
         Genesis genesis = GenesisFile.parse(file, chain.toString());
         try (BasePath base = BasePath.open(data);
                 RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), GrowingChain.LIMITS)) {
-            GrowingChain growing = new GrowingChain(genesis, store, () -> false);
+            GrowingChain growing = new GrowingChain(genesis, store, Thread.currentThread()::isInterrupted);
             growing.grow(keys, GrowingChain.FILL_OPERATIONS);
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
             growing.certify();
             store.flush();
         }

@@ -4,7 +4,6 @@ import io.quorate.crypto.hash.Blake3;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.Locale;
 
 /**
  * Quotes untrusted text for use in a sentence, so that the text cannot pass for a part of the sentence and is
@@ -71,22 +70,13 @@ public final class Quoted {
     }
 
     private static boolean isPlain(int character) {
-        return switch (Character.getType(character)) {
-            case Character.CONTROL,
-                    Character.FORMAT,
-                    Character.SURROGATE,
-                    Character.PRIVATE_USE,
-                    Character.UNASSIGNED,
-                    Character.LINE_SEPARATOR,
-                    Character.PARAGRAPH_SEPARATOR -> false;
-            case Character.SPACE_SEPARATOR -> character == ' ';
-            default ->
-                character != '"'
-                        && character != '\\'
-                        && QUOTE_LOOKALIKES.indexOf(character) < 0
-                        && INVISIBLE.indexOf(character) < 0
-                        && !isVariation(character);
-        };
+        return PrintableText.isPrintable(character)
+                && (Character.getType(character) != Character.SPACE_SEPARATOR || character == ' ')
+                && character != '"'
+                && character != '\\'
+                && QUOTE_LOOKALIKES.indexOf(character) < 0
+                && INVISIBLE.indexOf(character) < 0
+                && !isVariation(character);
     }
 
     /** Whether this is a variation selector, which is invisible by itself. */
@@ -109,11 +99,7 @@ public final class Quoted {
             case '\n' -> out.append("\\n");
             case '\r' -> out.append("\\r");
             case '\t' -> out.append("\\t");
-            default -> {
-                for (char unit : Character.toChars(character)) {
-                    out.append(String.format(Locale.ROOT, "\\u%04x", (int) unit));
-                }
-            }
+            default -> out.append(PrintableText.escape(character));
         }
     }
 }

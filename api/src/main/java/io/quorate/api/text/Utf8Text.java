@@ -9,6 +9,8 @@ public final class Utf8Text {
 
     /** The text that these bytes encode; empty if they are not valid UTF-8. */
     public static Optional<String> of(Bytes bytes) {
-        return Optional.of(bytes.toText()).filter(text -> Bytes.ofText(text).equals(bytes));
+        // Decoding puts U+FFFD in the place of whatever is malformed.
+        return Optional.of(bytes.toText())
+                .filter(text -> text.indexOf('\uFFFD') < 0 || Bytes.ofText(text).equals(bytes));
     }
 }

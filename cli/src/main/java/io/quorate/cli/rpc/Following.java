@@ -5,6 +5,7 @@ import io.quorate.client.HistoryChangedException;
 import io.quorate.client.RpcErrorException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** Repeats a poll for the option {@code --follow}, also while no node answers. It fails if the chain changes. */
@@ -26,15 +27,18 @@ public final class Following {
     /**
      * Returns once it is done, and fails once nobody reads the output.
      *
-     * @param pause the time between polls while they succeed
+     * @param pause the least time from the beginning of one poll to that of the next, while they succeed
      */
     public static void run(RpcClient client, Terminal terminal, Duration pause, BooleanSupplier done, Poll poll)
             throws InterruptedException {
         client.connection().stayOnChain();
         String previous = "";
+        long began = System.nanoTime();
         while (!done.getAsBoolean()) {
             terminal.requireReader();
-            Thread.sleep((previous.isEmpty() ? pause : INTERVAL).toMillis());
+            TimeUnit.NANOSECONDS.sleep(
+                    previous.isEmpty() ? began + pause.toNanos() - System.nanoTime() : INTERVAL.toNanos());
+            began = System.nanoTime();
             String problem = "";
             try {
                 poll.run();

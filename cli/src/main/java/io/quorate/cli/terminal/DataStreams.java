@@ -55,6 +55,6 @@ public record DataStreams(Terminal terminal) {
         }
         String plain = text.get();
         boolean looksEscaped = plain.startsWith("\"") || plain.startsWith("0x");
-        return looksEscaped || PrintableText.UNPRINTABLE.matcher(plain).find() ? Quoted.whole(plain) : plain;
+        return looksEscaped || !PrintableText.isPrintable(plain) ? Quoted.whole(plain) : plain;
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.crypto.file.TextFile;
 import io.quorate.node.config.UserPath;
 import io.quorate.node.daemon.OutputPipe;
 import io.quorate.node.errors.OperatorException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Input and output of a command.
@@ -61,6 +63,23 @@ public record Terminal(
     /** Prints a line. Like SIGPIPE, this ends a command whose output is lost; see {@link #requireWritten}. */
     public void print(String line) {
         out.println(line);
+        requireWritten();
+    }
+
+    /** Prints lines in one write, which is much faster than one write for each. */
+    public void print(Stream<String> lines) {
+        write(lines.map(line -> line.getBytes(StandardCharsets.UTF_8)), "\n");
+    }
+
+    /** Writes exactly these bytes, each part followed by the terminator, in one write. */
+    public void write(Stream<byte[]> parts, String terminator) {
+        byte[] end = terminator.getBytes(StandardCharsets.UTF_8);
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        parts.forEach(part -> {
+            all.writeBytes(part);
+            all.writeBytes(end);
+        });
+        out.writeBytes(all.toByteArray());
         requireWritten();
     }
 

@@ -92,7 +92,8 @@ final class KvListCommand implements Callable<Integer> {
         if (node.isJson()) {
             terminal.print(Json.printable(Json.of(page)));
         } else {
-            page.entries().forEach(entry -> terminal.print(line(entry.key(), Optional.of(entry.valueHex()), terminal)));
+            terminal.print(
+                    page.entries().stream().map(entry -> line(entry.key(), Optional.of(entry.valueHex()), terminal)));
         }
         return page;
     }

@@ -5,7 +5,6 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.KvAnswers;
 import io.quorate.api.rpc.KvAnswers.ChangePage;
-import io.quorate.api.rpc.KvAnswers.KeyChange;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.Following;
@@ -84,14 +83,12 @@ final class KvWatchCommand implements Callable<Integer> {
             var unused = client.reasonToRetry(e); // ends the command if waiting cannot help
             throw e;
         }
-        for (KeyChange change : page.changes()) {
-            terminal.print(
-                    node.isJson()
-                            ? Json.printable(Json.of(change))
-                            : change.height()
-                                    + (change.deleted() ? " delete " : " put ")
-                                    + KvListCommand.line(change.key(), change.valueHex(), terminal));
-        }
+        terminal.print(page.changes().stream()
+                .map(change -> node.isJson()
+                        ? Json.printable(Json.of(change))
+                        : change.height()
+                                + (change.deleted() ? " delete " : " put ")
+                                + KvListCommand.line(change.key(), change.valueHex(), terminal)));
         left -= page.changes().size();
         position.put("fromHeight", page.nextHeight().number()).put("fromIndex", page.nextIndex());
     }

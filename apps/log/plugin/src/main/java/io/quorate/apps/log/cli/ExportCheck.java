@@ -44,7 +44,7 @@ record ExportCheck(Optional<TrustedBlock> trusted, ReceiptReport report, Demand 
         while (next.isPresent()) {
             LogRange range = rangeOf(next.get());
             whole.add(range);
-            range.entries().forEach(this::print);
+            report.terminal().print(range.entries().stream().map(this::line));
             next = ExportFile.next(in).map(receipt -> prove(verifier, receipt));
         }
         if (!whole.isComplete()) {
@@ -76,8 +76,8 @@ record ExportCheck(Optional<TrustedBlock> trusted, ReceiptReport report, Demand 
                 .orElseThrow(() -> new IllegalArgumentException("a receipt of the file is not about a log"));
     }
 
-    private void print(LogEntry entry) {
-        report.terminal().print(report.json() ? Json.printable(Json.of(entry)) : LogReceiptCheck.line(entry));
+    private String line(LogEntry entry) {
+        return report.json() ? Json.printable(Json.of(entry)) : LogReceiptCheck.line(entry);
     }
 
     private void printVerdict(WholeLog whole, Outcome.Proven first) {

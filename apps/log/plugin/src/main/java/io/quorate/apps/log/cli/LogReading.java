@@ -27,6 +27,7 @@ import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -98,7 +99,7 @@ final class LogReading {
         if (page.entries().isEmpty()) {
             throw OperatorException.failure(end(page) + hint(client, page));
         }
-        print(page, page.entries().get(0), "", terminal);
+        print(page, page.entries().stream().limit(1), "", terminal);
     }
 
     void printAll(Terminal terminal) throws InterruptedException {
@@ -211,8 +212,8 @@ final class LogReading {
     }
 
     private void print(EntryPage page, Terminal terminal) {
+        print(page, page.entries().stream(), "\n", terminal);
         for (LogEntry entry : page.entries()) {
-            print(page, entry, "\n", terminal);
             position = page.positionAfter(entry);
             left--;
         }
@@ -235,17 +236,15 @@ final class LogReading {
         return trust.isPresent() ? "chain.receipt" : "log.read";
     }
 
-    private void print(EntryPage page, LogEntry entry, String terminator, Terminal terminal) {
+    private void print(EntryPage page, Stream<LogEntry> entries, String terminator, Terminal terminal) {
         if (node.isJson()) {
-            terminal.print(Json.printable(Json.of(entry)
+            terminal.print(entries.map(entry -> Json.printable(Json.of(entry)
                     .put("position", page.positionAfter(entry).toString())
-                    .put("proven", trust.isPresent())));
+                    .put("proven", trust.isPresent()))));
         } else if (terminal.interactive()) {
-            terminal.print(LogReceiptCheck.line(entry));
+            terminal.print(entries.map(LogReceiptCheck::line));
         } else {
-            terminal.out().writeBytes(entry.dataHex().toBytes());
-            terminal.out().print(terminator);
-            terminal.requireWritten();
+            terminal.write(entries.map(entry -> entry.dataHex().toBytes()), terminator);
         }
     }
 

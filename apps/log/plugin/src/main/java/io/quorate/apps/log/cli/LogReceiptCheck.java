@@ -112,7 +112,8 @@ final class LogReceiptCheck implements ReceiptCheck {
 
     @Override
     public void print(Outcome.Proven proven, Terminal terminal) {
-        LogRange.of(proven.claim()).ifPresent(range -> range.entries().forEach(entry -> terminal.print(line(entry))));
+        LogRange.of(proven.claim())
+                .ifPresent(range -> terminal.print(range.entries().stream().map(LogReceiptCheck::line)));
     }
 
     @Override

@@ -131,6 +131,7 @@ func (n *node) post(ctx context.Context, token, id, method string, arguments par
 	}
 	query := request.URL.Query()
 	query.Set("chainId", n.chain.String())  // rpc.md, Naming the chain
+	query.Set("lean", "true")               // rpc.md, Lean answers
 	if deadline, ok := ctx.Deadline(); ok { // rpc.md, Timeouts
 		query.Set("timeoutMillis", strconv.FormatInt(max(0, time.Until(deadline).Milliseconds()), 10))
 	}

@@ -87,12 +87,12 @@ class Endpoint:
         self._member = self._member or optional(self.call("system.identity", {}, end), "member", str)
         return self._member
 
-    def call(self, method: str, params: Mapping[str, object], end: float) -> Any:
+    def call(self, method: str, params: Mapping[str, object], end: float, *, lean: bool = False) -> Any:
         request_id = secrets.token_hex(8)
         envelope = {"jsonrpc": "2.0", "id": request_id, "method": method, "params": dict(params)}
         request = json.dumps(envelope, allow_nan=False)
         token = self._token()
-        outcome = self._exchange(request.encode(), token, end)
+        outcome = self._exchange(request.encode(), token, end, lean)
         if isinstance(outcome, QuorateError):
             raise outcome
         if isinstance(outcome, Exception):
@@ -121,7 +121,7 @@ class Endpoint:
             raise AccessError(f"{os.fspath(path)} holds no token: create one with quorate token create")
         return token
 
-    def _exchange(self, request: bytes, token: str | None, end: float) -> _Outcome:
+    def _exchange(self, request: bytes, token: str | None, end: float, lean: bool) -> _Outcome:
         """Uses a thread, because the timeouts of httpx bound neither a name's resolution nor a trickling response."""
         left = end - time.monotonic()
         if left <= 0:
@@ -129,19 +129,21 @@ class Endpoint:
         outcome: queue.SimpleQueue[_Outcome] = queue.SimpleQueue()
         self._waiting.get().add(outcome)
         try:
-            threading.Thread(target=lambda: outcome.put(self._post(request, token, left, end)), daemon=True).start()
+            threading.Thread(
+                target=lambda: outcome.put(self._post(request, token, left, end, lean)), daemon=True
+            ).start()
             return outcome.get(timeout=left)
         except queue.Empty:
             return NoAnswerError(f"no answer within {left:.1f} s", sent=True)
         finally:
             self._waiting.get().discard(outcome)
 
-    def _post(self, request: bytes, token: str | None, seconds: float, end: float) -> _Outcome:
+    def _post(self, request: bytes, token: str | None, seconds: float, end: float, lean: bool) -> _Outcome:
         headers = {**_HEADERS, "Authorization": f"Bearer {token}"} if token else _HEADERS
         # A connection that fails before the deadline shows that nothing was sent.
         timeout = httpx.Timeout(seconds, connect=0.9 * seconds)
-        # rpc.md, Timeouts and Naming the chain
-        url = f"{self.url}?timeoutMillis={int(1000 * seconds)}&chainId={self._chain_id}"
+        # rpc.md, Timeouts, Naming the chain and Lean answers
+        url = f"{self.url}?timeoutMillis={int(1000 * seconds)}&chainId={self._chain_id}{'&lean=true' if lean else ''}"
         body = bytearray()
         _request.end = end
         try:

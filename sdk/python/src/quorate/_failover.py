@@ -107,7 +107,7 @@ class Nodes:
         """Lets the current node end a wait early. The answer is not used, and a failure only changes the node."""
         node, end = self._order[0], time.monotonic() + seconds + self.timeout / 2
         try:
-            node.call(method, {**params, "waitMillis": int(1000 * seconds)}, end)
+            node.call(method, {**params, "waitMillis": int(1000 * seconds)}, end, lean=True)
         except _NODE_FAILURES as failure:
             self._avoid(node, failure)
 

@@ -113,7 +113,8 @@ function verifying(query: OpenRangeQuery, verify: Required<Options>["verify"], o
 function callRead(node: Endpoint, query: OpenRangeQuery, options: Options, assumedChain?: string): Promise<LogRange> {
   const { waitMillis = 0, minHeight, consistency, signal } = options;
   const params = { log: query.log, from: query.fromIndex, limit: query.limit, waitMillis, minHeight, consistency };
-  return exchange(node, { method: "log.read", params, result: rangeFor(query, assumedChain), waitMillis, signal });
+  const result = rangeFor(query, assumedChain);
+  return exchange({ ...node, lean: true }, { method: "log.read", params, result, waitMillis, signal });
 }
 
 function requireChain(after: LogPosition | undefined, found: string | undefined, source: string): void {

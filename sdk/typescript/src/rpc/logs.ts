@@ -1,5 +1,5 @@
 // What a node answers about logs.
-import { fromHex } from "../bytes.js";
+import { bytesOf, fromHex } from "../bytes.js";
 import type { JsonObject } from "../json.js";
 import { positionText } from "../position.js";
 import { answers, type LogRange, type OpenRangeQuery } from "../receipt/range.js";
@@ -37,19 +37,23 @@ export const appended: Shape<Appended> = (json, path) => {
 
 const runningHash = map(hex32, fromHex);
 
-const entry = map(
-  openObject({
-    index: uint63,
-    dataHex: bytes,
-    id: optional(text),
-    member: text,
-    key: bytes,
-    height: uint63,
-    timeMillis: uint63,
-    hash: runningHash,
-  }),
-  ({ dataHex, ...rest }) => ({ ...rest, data: dataHex }),
-);
+const entryHead = openObject({
+  index: uint63,
+  dataHex: optional(bytes),
+  id: optional(text),
+  member: text,
+  key: bytes,
+  height: uint63,
+  timeMillis: uint63,
+  hash: runningHash,
+});
+
+const entryText = openObject({ data: map(text, bytesOf) });
+
+const entry: Shape<Omit<ReturnType<typeof entryHead>, "dataHex"> & { data: Uint8Array }> = (json, path) => {
+  const { dataHex, ...rest } = entryHead(json, path);
+  return { ...rest, data: dataHex ?? entryText(json, path).data };
+};
 
 const page = openObject({
   log: text,

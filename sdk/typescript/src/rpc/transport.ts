@@ -11,12 +11,15 @@ export interface Endpoint {
   timeoutMillis: number;
   /** The only chain whose nodes may execute a request. */
   chainId?: string;
+  /** Asks for each value only once. */
+  lean?: boolean;
 }
 
-/** The URL of a request or a WebSocket. See rpc.md, Naming the chain. */
-export function urlOf({ url, chainId }: Endpoint): URL {
+/** The URL of a request or a WebSocket. See rpc.md, Naming the chain and Lean answers. */
+export function urlOf({ url, chainId, lean }: Endpoint): URL {
   const address = new URL(url);
   if (chainId !== undefined) address.search += `${address.search && "&"}chainId=${chainId}`;
+  if (lean) address.search += `${address.search && "&"}lean=true`;
   return address;
 }
 

@@ -47,6 +47,22 @@ test("the operations and the first running hash are those of the vectors", () =>
   );
 });
 
+test("a read asks for a lean answer, and takes the bytes from the text", async (t) => {
+  const { result } = page(2, 1, 2);
+  const [first, second] = result.entries;
+  const entries = [
+    { ...first, dataHex: undefined, data: "\ufeff\u00fc" },
+    { ...second, dataHex: "ff" },
+  ];
+  const { server, client } = await node(t, () => ({ result: { ...result, entries } }));
+  server.on("request", ({ url }) => assert.match(url!, /lean=true/));
+  const range = await client.readLog("@shared", { fromIndex: 1n });
+  assert.deepEqual(
+    range.entries.map(({ data }) => toHex(data)),
+    ["efbbbfc3bc", "ff"],
+  );
+});
+
 test("a verified read accepts the entries that it asked for, and the proven end of the log", async (t) => {
   const { entries } = await read(t, ALL, { limit: 5, minHeight: block.height }, 300_000);
   assert.deepEqual(

@@ -83,6 +83,8 @@ final class FailoverCall {
     /** The parameters of further calls of the method, which make the request a batch. */
     private List<ObjectNode> following = List.of();
 
+    private boolean lean;
+
     private final long deadline;
 
     /** Nodes that lag are awaited for half of the timeout, so that the last attempt has time to get its answer. */
@@ -172,6 +174,12 @@ final class FailoverCall {
     /** Like {@link #start}, for a batch. Its result is the array of the results before the first call that has failed. */
     CompletableFuture<JsonNode> startWith(List<ObjectNode> further) {
         following = List.copyOf(further);
+        return start();
+    }
+
+    /** Like {@link #start}, for a lean answer. */
+    CompletableFuture<JsonNode> startLean() {
+        lean = true;
         return start();
     }
 
@@ -481,9 +489,11 @@ final class FailoverCall {
             following.forEach(next -> batch.add(request(id + batch.size(), name, next)));
             call = batch;
         }
+        // rpc.md, Naming the chain and Lean answers.
+        String query = session.chainFor(kind).map(chain -> "&chainId=" + chain).orElse("") + (lean ? "&lean=true" : "");
         CompletableFuture<HttpEndpoint.Response> posted;
         try {
-            posted = node.post(MAPPER.writeValueAsBytes(call), session.chainFor(kind), until(end), executor);
+            posted = node.post(MAPPER.writeValueAsBytes(call), query, until(end), executor);
         } catch (JsonProcessingException e) {
             fail(e);
             return;

@@ -85,15 +85,15 @@ final class HttpEndpoint {
      * {@link ConnectException} or an {@link HttpConnectTimeoutException} if nothing was sent, and with an
      * {@link HttpTimeoutException} if the response is not complete in time. Cancelling it closes the connection.
      *
-     * @param chain the id, in hex, of the only chain whose nodes may execute the request
+     * @param query further parameters for the URL, each after an ampersand
      * @param limit overall timeout, which also ends an endless response
      * @param executor asks for the token if the request has had to wait for a connection
      */
-    CompletableFuture<Response> post(byte[] json, Optional<String> chain, Duration limit, Executor executor) {
+    CompletableFuture<Response> post(byte[] json, String query, Duration limit, Executor executor) {
         if (limit.isZero()) {
             return CompletableFuture.failedFuture(new HttpConnectTimeoutException("deadline exceeded"));
         }
-        return new Post(json, chain, limit, executor).start();
+        return new Post(json, query, limit, executor).start();
     }
 
     private void release(IOSession connection) {
@@ -119,7 +119,7 @@ final class HttpEndpoint {
     /** One request, from the search for a connection to its response or timeout. */
     private final class Post {
         private final byte[] json;
-        private final Optional<String> chain;
+        private final String query;
         private final Duration limit;
         private final long began = System.nanoTime();
         private final Executor executor;
@@ -129,9 +129,9 @@ final class HttpEndpoint {
         private boolean expired;
         private volatile Optional<IOSession> reusable = Optional.empty();
 
-        Post(byte[] json, Optional<String> chain, Duration limit, Executor executor) {
+        Post(byte[] json, String query, Duration limit, Executor executor) {
             this.json = json;
-            this.chain = chain;
+            this.query = query;
             this.limit = limit;
             this.executor = executor;
         }
@@ -188,11 +188,11 @@ final class HttpEndpoint {
             try {
                 connection.setSocketTimeout(Timeout.DISABLED);
                 ClassicHttpRequest request = route.post(json);
-                // rpc.md, Timeouts and Naming the chain.
+                // rpc.md, Timeouts.
                 long leftMillis =
                         Math.max(0, limit.minusNanos(System.nanoTime() - began).toMillis());
                 request.setPath(request.getPath() + (url.getQuery() == null ? "?" : "&") + "timeoutMillis=" + leftMillis
-                        + chain.map(id -> "&chainId=" + id).orElse(""));
+                        + query);
                 // Asked for after connecting: a node that has just restarted has written its new token by then.
                 Optional<String> token = node.token().get();
                 token.ifPresent(bearer -> request.setHeader("Authorization", "Bearer " + bearer));

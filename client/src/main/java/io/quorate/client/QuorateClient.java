@@ -297,7 +297,7 @@ public record QuorateClient(RpcConnection connection) {
     /** The same for a method that makes the node wait. The time {@code wait} is added to the connection's timeout. */
     public <T extends Record> T call(String method, ObjectNode parameters, Duration wait, Class<T> type)
             throws RpcErrorException, IOException, InterruptedException {
-        JsonNode answer = connection.call(method, parameters, wait);
+        JsonNode answer = connection.callLean(method, parameters, wait);
         return bind(() -> Json.parseAnswer(answer, type));
     }
 

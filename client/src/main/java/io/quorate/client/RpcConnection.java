@@ -293,8 +293,19 @@ public final class RpcConnection {
      */
     public CompletableFuture<JsonNode> callAsync(
             String method, ObjectNode parameters, Duration wait, Executor executor) {
+        return newCall(method, parameters, wait, executor).start();
+    }
+
+    /** Like {@link #call}, for a result that is bound to a record, which restores what a lean answer leaves out. */
+    JsonNode callLean(String method, ObjectNode parameters, Duration wait)
+            throws RpcErrorException, IOException, InterruptedException {
+        CallerExecutor caller = new CallerExecutor();
+        return caller.await(newCall(method, parameters, wait, caller).startLean());
+    }
+
+    private FailoverCall newCall(String method, ObjectNode parameters, Duration wait, Executor executor) {
         Duration limit = min(timeout.plus(wait), remaining());
-        return new FailoverCall(session, consistency, method, parameters, limit, wait, executor).start();
+        return new FailoverCall(session, consistency, method, parameters, limit, wait, executor);
     }
 
     /**

@@ -61,7 +61,7 @@ class HttpEndpointTest {
         return caller.submit(() -> {
             CallerExecutor steps = new CallerExecutor();
             CompletableFuture<HttpEndpoint.Response> posted =
-                    to.post("{}".getBytes(US_ASCII), Optional.empty(), Duration.ofMinutes(1), steps);
+                    to.post("{}".getBytes(US_ASCII), "", Duration.ofMinutes(1), steps);
             posted.whenComplete((response, failure) -> steps.execute(() -> {}));
             return steps.await(posted);
         });
@@ -233,7 +233,7 @@ class HttpEndpointTest {
             HttpEndpoint right = at.apply("127.0.0.1");
             assertThat(post(right).get().status()).isEqualTo(200);
             byte[] manyRecords = new byte[1 << 20];
-            assertThat(right.post(manyRecords, Optional.empty(), Duration.ofMinutes(1), caller)
+            assertThat(right.post(manyRecords, "", Duration.ofMinutes(1), caller)
                             .get()
                             .body())
                     .isEqualTo(manyRecords);

@@ -16,7 +16,6 @@ import io.quorate.crypto.file.TextFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -45,7 +44,12 @@ public final class Json {
     }
 
     public static ObjectNode of(Record record) {
-        return (ObjectNode) JsonForm.of(record.getClass()).writer().apply(record);
+        return (ObjectNode) JsonForm.of(record.getClass()).writer().write(record, false);
+    }
+
+    /** Like {@link #of}, but without the hexadecimal digits of bytes that a member has as text (rpc.md, Lean answers). */
+    public static ObjectNode lean(Record record) {
+        return (ObjectNode) JsonForm.of(record.getClass()).writer().write(record, true);
     }
 
     /** One line of JSON, with terminal control characters escaped. */
@@ -59,12 +63,7 @@ public final class Json {
     }
 
     private static String escaped(String line) {
-        return PrintableText.UNPRINTABLE
-                .matcher(line)
-                .replaceAll(found -> found.group()
-                        .chars()
-                        .mapToObj(unit -> String.format(Locale.ROOT, "\\\\u%04x", unit))
-                        .collect(Collectors.joining()));
+        return PrintableText.replace(line, PrintableText::escape);
     }
 
     /**
@@ -113,14 +112,16 @@ public final class Json {
         }
         if (schema instanceof JsonSchema.Structure structure && value.isObject()) {
             String prefix = path.isEmpty() ? "" : path + ".";
-            List<String> names =
-                    structure.members().stream().map(Parameter::name).toList();
-            value.propertyStream()
-                    .map(Map.Entry::getKey)
-                    .filter(key -> strict && !names.contains(key))
-                    .limit(MAX_PROBLEMS)
-                    .forEach(key -> problems.add(
-                            prefix + QuotedName.shown(key) + ": unknown key; " + Nearest.hint(key, names)));
+            if (strict) {
+                List<String> names =
+                        structure.members().stream().map(Parameter::name).toList();
+                value.propertyStream()
+                        .map(Map.Entry::getKey)
+                        .filter(key -> !names.contains(key))
+                        .limit(MAX_PROBLEMS)
+                        .forEach(key -> problems.add(
+                                prefix + QuotedName.shown(key) + ": unknown key; " + Nearest.hint(key, names)));
+            }
             for (Parameter member : structure.members()) {
                 if (value.has(member.name())) {
                     check(prefix + member.name(), value.get(member.name()), member.jsonSchema(), strict, problems);

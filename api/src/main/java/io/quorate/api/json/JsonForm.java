@@ -33,7 +33,12 @@ import java.util.stream.StreamSupport;
  *   <li>Hashes, keys and bytes are hexadecimal digits, and an enum is the name of its constant.
  * </ul>
  */
-public record JsonForm(JsonSchema schema, Function<Object, JsonNode> writer, Function<JsonNode, Object> reader) {
+public record JsonForm(JsonSchema schema, Writer writer, Function<JsonNode, Object> reader) {
+    /** Writes a value, in the {@linkplain Json#lean lean form} or in full. */
+    public interface Writer {
+        JsonNode write(Object value, boolean lean);
+    }
+
     private static final Map<Class<?>, Function<Values, JsonForm>> SIMPLE = Map.ofEntries(
             Map.entry(boolean.class, values -> flag()),
             Map.entry(Boolean.class, values -> flag()),
@@ -51,11 +56,9 @@ public record JsonForm(JsonSchema schema, Function<Object, JsonNode> writer, Fun
             Map.entry(byte[].class, values -> bytes(values, value -> (byte[]) value, value -> value)),
             Map.entry(Bytes.class, values -> bytes(values, value -> ((Bytes) value).toBytes(), Bytes::of)),
             Map.entry(VoteKind.class, values -> constants(VoteKind.values(), kind -> ((VoteKind) kind).verb())),
-            Map.entry(
-                    JsonNode.class,
-                    values -> new JsonForm(new JsonSchema.Anything(), JsonNode.class::cast, json -> json)),
-            Map.entry(ObjectNode.class, values -> new JsonForm(JsonSchema.OBJECT, JsonNode.class::cast, json -> json)),
-            Map.entry(ArrayNode.class, values -> new JsonForm(JsonSchema.ARRAY, JsonNode.class::cast, json -> json)));
+            Map.entry(JsonNode.class, values -> plain(new JsonSchema.Anything(), JsonNode.class::cast, json -> json)),
+            Map.entry(ObjectNode.class, values -> plain(JsonSchema.OBJECT, JsonNode.class::cast, json -> json)),
+            Map.entry(ArrayNode.class, values -> plain(JsonSchema.ARRAY, JsonNode.class::cast, json -> json)));
 
     /** Cache of the forms of records. */
     private static final ClassValue<JsonForm> OBJECTS = new ClassValue<>() {
@@ -98,10 +101,10 @@ public record JsonForm(JsonSchema schema, Function<Object, JsonNode> writer, Fun
         List<Parameter> named = members.stream().flatMap(JsonMember::parameters).toList();
         return new JsonForm(
                 new JsonSchema.Structure(named),
-                record -> {
+                (record, lean) -> {
                     ObjectNode json = Json.object();
                     for (int i = 0; i < members.size(); i++) {
-                        members.get(i).write(read(accessors.get(i), record), json);
+                        members.get(i).write(read(accessors.get(i), record), json, lean);
                     }
                     return json;
                 },
@@ -139,26 +142,35 @@ public record JsonForm(JsonSchema schema, Function<Object, JsonNode> writer, Fun
         Constructor<?> constructor = constructor(type);
         return Optional.of(new JsonForm(
                 form.schema(),
-                record -> form.writer().apply(read(accessor, record)),
+                (record, lean) -> form.writer().write(read(accessor, record), lean),
                 json -> create(constructor, form.reader().apply(json))));
     }
 
     private static JsonForm array(JsonForm item, Values values) {
         return new JsonForm(
                 new JsonSchema.Items(item.schema(), minLength(values), maxLength(values, Integer.MAX_VALUE)),
-                list -> Json.array()
-                        .addAll(((List<?>) list).stream().map(item.writer()).toList()),
+                (list, lean) -> Json.array()
+                        .addAll(((List<?>) list)
+                                .stream()
+                                        .map(each -> item.writer().write(each, lean))
+                                        .toList()),
                 json -> StreamSupport.stream(json.spliterator(), false)
                         .map(item.reader())
                         .toList());
     }
 
+    /** The form of a type without members, which is the same whether it is lean or not. */
+    private static JsonForm plain(
+            JsonSchema schema, Function<Object, JsonNode> writer, Function<JsonNode, Object> reader) {
+        return new JsonForm(schema, (value, lean) -> writer.apply(value), reader);
+    }
+
     private static JsonForm flag() {
-        return new JsonForm(JsonSchema.FLAG, value -> BooleanNode.valueOf((Boolean) value), JsonNode::booleanValue);
+        return plain(JsonSchema.FLAG, value -> BooleanNode.valueOf((Boolean) value), JsonNode::booleanValue);
     }
 
     private static JsonForm number(Values values, Function<JsonNode, Object> reader) {
-        return new JsonForm(
+        return plain(
                 new JsonSchema.IntegerRange(values.min(), values.max()),
                 value -> LongNode.valueOf(((Number) value).longValue()),
                 reader);
@@ -171,7 +183,7 @@ public record JsonForm(JsonSchema schema, Function<Object, JsonNode> writer, Fun
     }
 
     private static JsonForm bytes(Values values, Function<Object, byte[]> toBytes, Function<byte[], Object> fromBytes) {
-        return new JsonForm(
+        return plain(
                 new JsonSchema.HexBytes(minLength(values), maxLength(values, Integer.MAX_VALUE)),
                 value -> TextNode.valueOf(HexFormat.of().formatHex(toBytes.apply(value))),
                 json -> fromBytes.apply(HexFormat.of().parseHex(json.textValue())));
@@ -180,15 +192,14 @@ public record JsonForm(JsonSchema schema, Function<Object, JsonNode> writer, Fun
     private static JsonForm constants(Object[] constants, Function<Object, String> name) {
         JsonSchema.Choice schema =
                 new JsonSchema.Choice(Stream.of(constants).map(name).toList());
-        return new JsonForm(
+        return plain(
                 schema,
                 value -> TextNode.valueOf(name.apply(value)),
                 json -> constants[schema.words().indexOf(json.textValue())]);
     }
 
     private static JsonForm text(JsonSchema schema, Function<String, Object> reader) {
-        return new JsonForm(
-                schema, value -> TextNode.valueOf(value.toString()), json -> reader.apply(json.textValue()));
+        return plain(schema, value -> TextNode.valueOf(value.toString()), json -> reader.apply(json.textValue()));
     }
 
     private static Object toInt(JsonNode number) {

@@ -2,6 +2,7 @@ package io.quorate.api.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.protocol.types.Bytes;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -12,8 +13,10 @@ import java.util.stream.Stream;
  * The member of a JSON object for a component of a record, or for a parameter of a function. An {@code Optional} one
  * may be absent. One without description is a record whose own members are written in its place. If it is an
  * {@code ObjectNode}, it has all members that the other components do not name.
+ *
+ * @param text the member that may {@linkplain Values#text stand for} this one
  */
-public record JsonMember(Parameter parameter, JsonForm form, boolean optional) {
+public record JsonMember(Parameter parameter, JsonForm form, boolean optional, Optional<String> text) {
     private record Unlimited(@Values int component) {}
 
     /** Stands for a missing annotation. */
@@ -32,10 +35,10 @@ public record JsonMember(Parameter parameter, JsonForm form, boolean optional) {
         String description = Optional.ofNullable(element.getAnnotation(Doc.class))
                 .map(Doc::value)
                 .orElse("");
+        Optional<String> text = Optional.of(values.text()).filter(other -> !other.isEmpty());
+        boolean required = !optional && fallback.isEmpty() && text.isEmpty();
         return new JsonMember(
-                new Parameter(name, form.schema(), !optional && fallback.isEmpty(), fallback, description),
-                form,
-                optional);
+                new Parameter(name, form.schema(), required, fallback, description), form, optional, text);
     }
 
     boolean isEmbedded() {
@@ -47,9 +50,12 @@ public record JsonMember(Parameter parameter, JsonForm form, boolean optional) {
         return isEmbedded() ? form.members().stream() : Stream.of(parameter);
     }
 
-    public void write(Object value, ObjectNode json) {
+    void write(Object value, ObjectNode json, boolean lean) {
+        if (lean && text.isPresent() && json.has(text.get())) {
+            return;
+        }
         Optional<?> present = optional ? (Optional<?>) value : Optional.of(value);
-        present.map(form.writer()).ifPresent(written -> {
+        present.map(found -> form.writer().write(found, lean)).ifPresent(written -> {
             if (isEmbedded()) {
                 json.setAll((ObjectNode) written);
             } else {
@@ -64,6 +70,11 @@ public record JsonMember(Parameter parameter, JsonForm form, boolean optional) {
         }
         Optional<JsonNode> given =
                 Optional.of(json.path(parameter.name())).filter(value -> !value.isMissingNode() && !value.isNull());
+        if (given.isEmpty() && text.isPresent()) {
+            Optional<Bytes> bytes =
+                    json.optional(text.get()).map(JsonNode::textValue).map(Bytes::ofText);
+            return optional ? bytes : bytes.orElseThrow(() -> new IllegalArgumentException("is missing"));
+        }
         return optional
                 ? given.map(form.reader())
                 : form.reader().apply(given.or(parameter::defaultValue).orElseThrow());

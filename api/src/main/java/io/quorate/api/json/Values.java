@@ -20,4 +20,10 @@ public @interface Values {
 
     /** The value of an omitted parameter. For an {@code Optional} one it may be described in words. */
     String fallback() default "";
+
+    /**
+     * For bytes, the earlier component that has them as text if they are UTF-8. The {@linkplain Json#lean lean form} then has
+     * only that one.
+     */
+    String text() default "";
 }

@@ -1,6 +1,7 @@
 package io.quorate.api.rpc;
 
 import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
 import io.quorate.api.text.Utf8Text;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.values.StoredValue;
@@ -15,12 +16,16 @@ public final class KvAnswers {
     /** The most entries or changes in one answer. */
     public static final int MAX_PAGE = 1_000;
 
+    private static final String UNLESS_LEAN = "; a lean answer has them only if they are not UTF-8";
+
     private KvAnswers() {}
 
     public record Value(
             @Doc("the key") String key,
             @Doc("the value, if its bytes are UTF-8") Optional<String> value,
-            @Doc("the value's bytes") Bytes valueHex,
+
+            @Doc("the value's bytes" + UNLESS_LEAN) @Values(text = "value")
+            Bytes valueHex,
 
             @Doc("the key that last wrote it; outside a member's namespace, the only one that may change it")
             PublicKey owner,
@@ -46,7 +51,10 @@ public final class KvAnswers {
     public record ListedKey(
             @Doc("the key") String key,
             @Doc("the value, if its bytes are UTF-8") Optional<String> value,
-            @Doc("the value's bytes") Bytes valueHex,
+
+            @Doc("the value's bytes" + UNLESS_LEAN) @Values(text = "value")
+            Bytes valueHex,
+
             @Doc("the block that last wrote it") Height height) {}
 
     public record KeyPage(
@@ -65,7 +73,7 @@ public final class KvAnswers {
             @Doc("whether the key was deleted") boolean deleted,
             @Doc("the new value, if its bytes are UTF-8") Optional<String> value,
 
-            @Doc("the new value's bytes, unless the key was deleted")
+            @Doc("the new value's bytes, unless the key was deleted" + UNLESS_LEAN) @Values(text = "value")
             Optional<Bytes> valueHex,
 
             @Doc("the block") Height height,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.text.Utf8Text;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +42,22 @@ class JsonTest {
         assertThat(Json.parse(read(TEXT), Order.class)).isEqualTo(ORDER);
     }
 
+    private record Note(
+            @Doc("text") Optional<String> data,
+            @Doc("bytes") @Values(text = "data") Bytes dataHex) {}
+
+    @Test
+    void bytesAreRestoredFromTheirText() {
+        Note note = new Note(Optional.of("\ufeff\ufffd\ud83d\ude00"), Bytes.ofText("\ufeff\ufffd\ud83d\ude00"));
+
+        assertThat(Utf8Text.of(note.dataHex())).isEqualTo(note.data());
+        assertThat(Json.lean(note).has("dataHex")).isFalse();
+        assertThat(Json.parseAnswer(Json.lean(note), Note.class)).isEqualTo(note);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Json.parseAnswer(read("{}"), Note.class))
+                .withMessage("dataHex: is missing");
+    }
+
     @Test
     void unknownKeysAreErrorsExceptInAnswers() {
         JsonNode more = read(TEXT.replace("2}]", "2,'cont':1}],'limti':1"));
@@ -56,6 +73,7 @@ class JsonTest {
             'name':'a',   | ``                   | name: is missing
             'a'           | null                 | name: must be a string
             'a'           | '\\ud800'            | name: is not well-formed Unicode
+            'a'           | '\\ud83d\\ude00\\ude00' | name: is not well-formed Unicode
             2             | '2'                  | items[0].count: must be an integer
             2             | 2.0                  | items[0].count: must be an integer
             2             | 10                   | items[0].count: must be between 1 and 9

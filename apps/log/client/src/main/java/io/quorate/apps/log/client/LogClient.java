@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Appends to logs and reads them, with the errors and thread-safety of {@link QuorateClient}. The node signs the
@@ -160,7 +161,7 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
         long first = from.orElse(range.oldest());
         return new EntryPage(
                 log,
-                range.entries(),
+                List.copyOf(range.entries()),
                 first + range.entries().size(),
                 range.oldest(),
                 range.newest(),
@@ -168,13 +169,15 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
                 AsOf.of(proven.under(), false));
     }
 
+    private record Unread() {}
+
     private Outcome.Proven prove(AboutLog about, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {
         try {
             if (!wait.isZero()) {
                 // The answer only ends the wait. A node that hides an entry here must still prove where the log ends.
                 ObjectNode parameters = readParameters(about.log(), about.from(), 1, wait);
-                client.connection().call("log.read", parameters, wait.multipliedBy(2));
+                client.call("log.read", parameters, wait.multipliedBy(2), Unread.class);
             }
             return verifier.orElseThrow().prove(about, LogClient::reportsDeletion);
         } catch (RpcErrorException e) {
@@ -228,7 +231,8 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
         long first = from.orElse(page.oldest());
         boolean isOtherLog = !LogNames.isShort(log) && !page.log().equals(log);
         if (isOtherLog
-                || !LogRange.areConsecutive(entries, first)
+                || !IntStream.range(0, entries.size())
+                        .allMatch(at -> entries.get(at).index() == first + at)
                 || entries.size() > limit
                 || page.next() != first + entries.size()) {
             throw new IOException("the node's entries do not match the request: try another node");

@@ -1,6 +1,7 @@
 package io.quorate.apps.log.client;
 
 import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
 import io.quorate.api.text.Utf8Text;
 import io.quorate.chain.module.Encoding;
 import io.quorate.crypto.hash.Hash;
@@ -15,7 +16,10 @@ import java.util.Optional;
 public record LogEntry(
         @Doc("its position in the log, from 1") long index,
         @Doc("its data, if the bytes are UTF-8") Optional<String> data,
-        @Doc("its data's bytes") Bytes dataHex,
+
+        @Doc("its data's bytes; a lean answer has them only if they are not UTF-8") @Values(text = "data")
+        Bytes dataHex,
+
         @Doc("the id that it was appended with, if any") Optional<String> id,
         @Doc("the member that appended it") String member,
 

@@ -10,6 +10,7 @@ import io.quorate.modules.proto.LogProto.Log;
 import io.quorate.protocol.protobuf.StrictReader;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Receipt;
+import java.util.AbstractList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -20,7 +21,8 @@ import java.util.stream.Stream;
  *
  * @param oldest the lowest index that was not trimmed
  * @param newest the index of the last append; 0 if there was none
- * @param entries consecutive entries; none if the receipt only says where the log ends
+ * @param entries consecutive entries; none if the receipt only says where the log ends. Each is hashed anew when it is
+ *     read, so that a check of the bounds costs little
  * @param previousHash the running hash before the first of these entries or, if there is none, after the log's newest one
  */
 public record LogRange(String log, long oldest, long newest, List<LogEntry> entries, Bytes previousHash) {
@@ -49,26 +51,31 @@ public record LogRange(String log, long oldest, long newest, List<LogEntry> entr
 
     private static List<LogEntry> entries(String log, Receipt.Entries claim) {
         Receipt.Entry last = claim.entries().get(1);
-        List<LogEntry> entries =
-                rows(claim).map(row -> LogEntry.of(decode(row))).toList();
+        List<Entry> rows = rows(claim).map(LogRange::decode).toList();
+        long first = rows.get(0).getIndex();
         if (last.value().isEmpty()
-                || entries.get(0).index() < 1
-                || !areConsecutive(entries, entries.get(0).index())
+                || first < 1
+                || !IntStream.range(0, rows.size()).allMatch(at -> rows.get(at).getIndex() == first + at)
+                || rows.stream().anyMatch(row -> row.getHeight() < 0 || row.getTime() < 0)
                 || !About.isEntry(
-                        last,
-                        LogTables.ENTRIES.toString(),
-                        LogTables.entryKey(log, entries.get(entries.size() - 1).index()))) {
+                        last, LogTables.ENTRIES.toString(), LogTables.entryKey(log, first + rows.size() - 1))) {
             throw new IllegalArgumentException("the entries are not a range of this log");
         }
-        return entries;
+        return new AbstractList<>() {
+            @Override
+            public LogEntry get(int index) {
+                return LogEntry.of(rows.get(index));
+            }
+
+            @Override
+            public int size() {
+                return rows.size();
+            }
+        };
     }
 
     private static Stream<byte[]> rows(Receipt.Entries claim) {
         return Stream.concat(claim.predecessors().stream(), claim.entries().get(1).value().stream());
-    }
-
-    static boolean areConsecutive(List<LogEntry> entries, long from) {
-        return IntStream.range(0, entries.size()).allMatch(at -> entries.get(at).index() == from + at);
     }
 
     /** Accepts only the canonical encoding, which all verifiers read alike. */

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
         header = "Write a whole log with its proofs into one file, to check with quorate verify.",
         description =
                 "%nThe file has all entries that the log has when the command begins. Whoever has the genesis file can"
-                        + " verify it offline.%n",
+                        + " verify it offline. A terminal shows the progress and the time left.%n",
         sortOptions = false,
         footer = {
             "",
@@ -72,8 +72,9 @@ final class LogExportCommand implements Callable<Integer> {
         WholeLog written;
         try (Draft draft = Draft.ofNew(out)) {
             try (DataOutputStream stream =
-                    new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(draft.path())))) {
-                written = export(client, from.map(TrustedBlock::height), stream);
+                            new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(draft.path())));
+                    ExportProgress progress = new ExportProgress(terminal, System::nanoTime)) {
+                written = export(client, from.map(TrustedBlock::height), stream, progress);
             }
             draft.publish();
         } catch (IOException e) {
@@ -85,7 +86,7 @@ final class LogExportCommand implements Callable<Integer> {
         return 0;
     }
 
-    private WholeLog export(RpcClient client, Optional<Height> from, DataOutputStream stream)
+    private WholeLog export(RpcClient client, Optional<Height> from, DataOutputStream stream, ExportProgress progress)
             throws IOException, InterruptedException {
         ExportFile.begin(stream);
         client.connection().stayOnChain();
@@ -107,6 +108,7 @@ final class LogExportCommand implements Callable<Integer> {
             if (whole.isComplete()) {
                 return whole;
             }
+            progress.show(whole.last() - whole.first() + 1, whole.size());
             receipt = client.typedSeries("chain.receipt", typed -> next(typed, whole, pages, from));
         }
     }

@@ -60,6 +60,11 @@ final class WholeLog {
         return next - 1;
     }
 
+    /** How many entries the log had in the state of the first range. */
+    long size() {
+        return newest - first + 1;
+    }
+
     /** Says which entries there are, as the object of a sentence. */
     String describe() {
         return (last() < first ? "no entries" : "entries " + first + " to " + last()) + " of log " + Quoted.of(name)

@@ -112,7 +112,7 @@ enum Command {
 
     /** Whether a command may verify so many signatures that the native library saves more time than it takes to load. */
     static boolean usesManySignatures(String name) {
-        return Stream.of(NODE, VERIFY, SIGNER, SNAPSHOT, INSPECT, FORENSICS, RESTART, BENCH, SIMULATE, REPLAY)
+        return Stream.of(NODE, SIGNER, SNAPSHOT, INSPECT, FORENSICS, RESTART, BENCH, SIMULATE, REPLAY)
                 .anyMatch(command -> command.id().equals(name));
     }
 
@@ -129,33 +129,31 @@ enum Command {
         };
     }
 
-    private CommandEntry entry(Context context, String subcommand) {
-        return new CommandEntry(id(), group, savedSettings(), terminal -> create(terminal, context, subcommand));
+    private CommandEntry entry(Context context) {
+        return new CommandEntry(id(), group, savedSettings(), terminal -> create(terminal, context));
     }
 
-    private Object create(Terminal terminal, Context context, String subcommand) {
+    private Object create(Terminal terminal, Context context) {
         return switch (this) {
             case NODE -> new NodeCommand(terminal, context.runner(), context.keyCost());
             case DEVNET -> new DevnetCommand(terminal, context.parts(CommandPlugin::demonstration)).specification();
             case STATUS -> new StatusCommand(terminal, context.parts(CommandPlugin::ledgerSource));
             case PEERS -> new PeersCommand(terminal);
             case DIAGNOSE -> new DiagnoseCommand(terminal);
-            case INSTANCE -> new InstanceCommand(terminal).specification();
+            case INSTANCE -> new InstanceCommand(terminal);
             case GATE -> new GateCommand(terminal, context.parts(CommandPlugin::gateCondition)).specification();
-            case KV -> new KvCommand(terminal).specification();
+            case KV -> new KvCommand(terminal);
             case CALL -> new CallCommand(terminal);
             case QUERY -> new QueryCommand(terminal);
             case BLOCK -> new BlockCommand(terminal);
-            case TX -> new TxCommand(terminal).specification();
+            case TX -> new TxCommand(terminal);
             case RECEIPT -> new ReceiptCommand(terminal, context.parts(CommandPlugin::receiptKind)).specification();
             case VERIFY -> new VerifyCommand(terminal, context.parts(CommandPlugin::receiptCheck)).specification();
-            case MEMBER ->
-                new MemberCommand(terminal, context.keyCost())
-                        .specification(context.parts(CommandPlugin::nodeUrlSetting));
-            case PROPOSAL -> new ProposalCommand(terminal).specification();
+            case MEMBER -> new MemberCommand(terminal, context.keyCost(), context.parts(CommandPlugin::nodeUrlSetting));
+            case PROPOSAL -> new ProposalCommand(terminal);
             case VALIDATOR -> new ValidatorCommand(terminal);
-            case KEY -> new KeyCommand(terminal, context.keyCost()).specification(subcommand);
-            case SIGNER -> new SignerCommand(terminal).specification();
+            case KEY -> new KeyCommand(terminal, context.keyCost());
+            case SIGNER -> new SignerCommand(terminal);
             case TOKEN -> new TokenCommand(terminal);
             case PROFILE -> new ProfileCommand(terminal, context.settings()).specification();
             case GENESIS -> new GenesisCommand(terminal);
@@ -171,15 +169,11 @@ enum Command {
         };
     }
 
-    /**
-     * The command of this name. Only if it is not one of the platform are the applications asked.
-     *
-     * @param subcommand the word after the command; empty text if there is none
-     */
-    static Optional<CommandEntry> find(String name, String subcommand, Context context) {
+    /** The command of this name. Only if it is not one of the platform are the applications asked. */
+    static Optional<CommandEntry> find(String name, Context context) {
         for (Command command : values()) {
             if (command.id().equals(name) && command.exists(context)) {
-                return Optional.of(command.entry(context, subcommand));
+                return Optional.of(command.entry(context));
             }
         }
         return ofApplications(context).stream()
@@ -192,7 +186,7 @@ enum Command {
         List<CommandEntry> all = ofApplications(context);
         for (Command command : values()) {
             if (command.exists(context)) {
-                all.add(command.entry(context, ""));
+                all.add(command.entry(context));
             }
         }
         all.sort(Comparator.comparing(CommandEntry::group));

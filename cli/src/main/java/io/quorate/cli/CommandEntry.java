@@ -10,7 +10,8 @@ import java.util.function.Function;
  * @param name the word that selects it, which no other command may have
  * @param group its section in {@code quorate --help}
  * @param savedSettings which options it receives from a profile and from variables
- * @param factory creates a picocli command with a header: an annotated object, or a {@code CommandSpec}. Write it as a
+ * @param factory creates a picocli command with a header: an annotated object, which may be a {@code CommandGroup}, or a
+ *     {@code CommandSpec}. Write it as a
  *     lambda, because a reference to a constructor loads the class at once.
  */
 public record CommandEntry(

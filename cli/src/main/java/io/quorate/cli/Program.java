@@ -8,6 +8,7 @@ import io.quorate.cli.node.LogFormatSource;
 import io.quorate.cli.node.Logging;
 import io.quorate.cli.node.NodeCommand;
 import io.quorate.cli.node.NodeRunner;
+import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.profiles.SavedSettings;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.SystemText;
@@ -27,6 +28,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -126,10 +128,10 @@ public final class Program {
             return overview(words, context);
         }
         boolean named = !first.isEmpty() && !first.startsWith("-");
-        CommandEntry command = Command.find(named ? first : "node", words.size() > 1 ? words.get(1) : "", context)
-                .orElseThrow(() -> unknownCommand(first, context));
+        CommandEntry command =
+                Command.find(named ? first : "node", context).orElseThrow(() -> unknownCommand(first, context));
         SavedSettings saved = new SavedSettings(context.terminal(), command.savedSettings(), context.settings());
-        CommandLine line = commandLine(command, context, saved);
+        CommandLine line = commandLine(command, words.size() > 1 ? words.get(1) : "", context, saved);
         line.setParameterExceptionHandler((e, arguments) -> failed(
                 e.getCause() instanceof OperatorException cause
                         ? cause
@@ -167,13 +169,23 @@ public final class Program {
 
     static CommandLine commandLine(CommandEntry command, Command.Context context) {
         return commandLine(
-                command, context, new SavedSettings(context.terminal(), command.savedSettings(), context.settings()));
+                command,
+                "",
+                context,
+                new SavedSettings(context.terminal(), command.savedSettings(), context.settings()));
     }
 
-    private static CommandLine commandLine(CommandEntry command, Command.Context context, SavedSettings saved) {
+    /** @param subcommand the word after the command; empty text if there is none */
+    private static CommandLine commandLine(
+            CommandEntry command, String subcommand, Command.Context context, SavedSettings saved) {
         Terminal terminal = context.terminal();
         Object object = command.factory().apply(terminal);
-        CommandLine line = new CommandLine(object instanceof NodeCommand node ? node.specification() : object);
+        if (object instanceof NodeCommand node) {
+            object = node.specification();
+        } else if (object instanceof CommandGroup group) {
+            object = group.specification(subcommand);
+        }
+        CommandLine line = new CommandLine(object);
         saved.install(line);
         addCommonOptions(line);
         line.registerConverter(Path.class, text -> UserPath.of(text, Path.of(""), terminal.environment()));
@@ -236,7 +248,7 @@ public final class Program {
             terminal.print("quorate " + BuildInfo.CURRENT);
             return 0;
         }
-        Optional<CommandEntry> about = words.size() > 1 ? Command.find(words.get(1), "", context) : Optional.empty();
+        Optional<CommandEntry> about = words.size() > 1 ? Command.find(words.get(1), context) : Optional.empty();
         if (about.isPresent()) {
             commandLine(about.get(), context).usage(terminal.out());
             return 0;
@@ -255,10 +267,12 @@ public final class Program {
             terminal.print("");
             terminal.print(group.heading() + ":");
             for (CommandEntry command : listed) {
-                String[] header = commandLine(command, context)
-                        .getCommandSpec()
-                        .usageMessage()
-                        .header();
+                Object object = command.factory().apply(terminal);
+                String[] header = object instanceof CommandSpec specification
+                        ? specification.usageMessage().header()
+                        : object.getClass()
+                                .getAnnotation(CommandLine.Command.class)
+                                .header();
                 new Columns("  %-10s %s").print(terminal, command.name(), header[0]);
             }
         }

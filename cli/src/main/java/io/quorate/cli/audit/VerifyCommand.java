@@ -6,6 +6,7 @@ import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.provider.CorrettoProvider;
 import io.quorate.node.config.Chains;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
@@ -14,6 +15,7 @@ import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,6 +44,9 @@ import picocli.CommandLine.Parameters;
             "  quorate verify --base-path /var/lib/quorate --chain genesis.json"
         })
 public final class VerifyCommand implements Callable<Integer> {
+    /** Java checks about as many signatures as fit into this length in the time that the native library takes to load. */
+    private static final int SMALL_BYTES = 32 << 10;
+
     private final Terminal terminal;
     private final List<ReceiptCheck> checks;
 
@@ -93,6 +98,9 @@ public final class VerifyCommand implements Callable<Integer> {
             throw OperatorException.usage(
                     "a file proves one thing: give only one of " + String.join(" and ", questions));
         }
+        if (file.filter(VerifyCommand::isSmall).isEmpty()) {
+            CorrettoProvider.enable();
+        }
         if (basePath.isPresent()) {
             return DiskCheck.run(terminal, basePath.get(), modules.load(Chains.load(chain)), trusted.block()) ? 0 : 1;
         }
@@ -118,6 +126,11 @@ public final class VerifyCommand implements Callable<Integer> {
         }
         report.print(outcome);
         return outcome instanceof Outcome.Proven ? 0 : 1;
+    }
+
+    /** The length of a pipe is unknown. */
+    private static boolean isSmall(Path file) {
+        return Files.isRegularFile(file) && file.toFile().length() <= SMALL_BYTES;
     }
 
     private static byte[] bytes(Path file) {

@@ -5,6 +5,7 @@ import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.MembersProto.MemberFile;
+import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.options.Force;
 import io.quorate.cli.options.MemberFileOption;
 import io.quorate.cli.terminal.Draft;
@@ -36,11 +37,12 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate genesis}: creates, verifies and shows genesis files. */
 @Command(
         name = "genesis",
+        addMethodSubcommands = false,
         header = "Create, verify and show genesis files.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {"", "Examples:", "  quorate genesis show local4", "  quorate genesis new --development 4 > four.json"
         })
-public record GenesisCommand(Terminal terminal) {
+public record GenesisCommand(Terminal terminal) implements CommandGroup {
     @Command(
             name = "new",
             header = "Create a genesis file.",

@@ -1,9 +1,9 @@
 package io.quorate.cli.instances;
 
+import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.terminal.Terminal;
-import picocli.CommandLine;
+import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** {@code quorate instance}: manages instances, the named keys of a member's programs and people. */
 @Command(
@@ -11,17 +11,15 @@ import picocli.CommandLine.Model.CommandSpec;
         header = "Register and revoke instances: the named keys of a member's programs and people.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {"", "Examples:", "  quorate instance register sensor-1", "  quorate instance revoke sensor-1"})
-public final class InstanceCommand {
+public final class InstanceCommand implements CommandGroup {
     private final Terminal terminal;
 
     public InstanceCommand(Terminal terminal) {
         this.terminal = terminal;
     }
 
-    /** The command with all its subcommands. */
-    public CommandSpec specification() {
-        return CommandSpec.forAnnotatedObject(this)
-                .addSubcommand("register", new CommandLine(new RegisterCommand(terminal)))
-                .addSubcommand("revoke", new CommandLine(new RevokeCommand(terminal)));
+    @Override
+    public List<Object> subcommands() {
+        return List.of(new RegisterCommand(terminal), new RevokeCommand(terminal));
     }
 }

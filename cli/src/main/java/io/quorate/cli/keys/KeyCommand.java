@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.cli.options.BasePathOption;
+import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.options.DevelopmentKeyOptions;
 import io.quorate.cli.options.KeystorePassphrase;
 import io.quorate.cli.options.OperatorKeyOptions;
@@ -28,14 +29,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code quorate key}: manages keys in keystores, and shows the public development keys. */
@@ -52,7 +49,7 @@ import picocli.CommandLine.Option;
             "  quorate key inspect --alice --json",
             "  quorate key generate --purpose consensus --base-path /var/lib/quorate --passphrase-file secret"
         })
-public final class KeyCommand {
+public final class KeyCommand implements CommandGroup {
     private static final Columns FIELDS = new Columns("%-20s %s");
     private static final Columns TABLE = new Columns("%-20s %-10s %-8s %s%s");
     private static final int MAX_SEED_FILE_BYTES = 4096;
@@ -66,24 +63,13 @@ public final class KeyCommand {
         this.keyCost = keyCost;
     }
 
-    /**
-     * The command with only this subcommand, or with all if it is unknown. Building all takes longer than running one.
-     */
-    public CommandSpec specification(String wanted) {
-        Map<String, Object> subcommands = new LinkedHashMap<>();
-        CommandLine.getCommandMethods(KeyCommand.class, null)
-                .forEach(method ->
-                        subcommands.put(method.getAnnotation(Command.class).name(), method));
-        subcommands.put("backup", new BackupCommand(terminal, keyCost));
-        subcommands.put("restore", new RestoreCommand(terminal));
-        subcommands.put("protection", new ProtectionCommand(terminal));
-        subcommands.put("rotate", new RotateCommand(terminal));
-        if (subcommands.containsKey(wanted)) {
-            subcommands.keySet().retainAll(Set.of(wanted));
-        }
-        CommandSpec specification = CommandSpec.forAnnotatedObject(this);
-        subcommands.forEach((name, subcommand) -> specification.addSubcommand(name, new CommandLine(subcommand)));
-        return specification;
+    @Override
+    public List<Object> subcommands() {
+        return List.of(
+                new BackupCommand(terminal, keyCost),
+                new RestoreCommand(terminal),
+                new ProtectionCommand(terminal),
+                new RotateCommand(terminal));
     }
 
     /** Options that select a keystore and its passphrase. */

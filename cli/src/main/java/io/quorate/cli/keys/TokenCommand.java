@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.TokenAnswers.Token;
 import io.quorate.api.rpc.TokenAnswers.TokenList;
+import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.options.When;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientOptions;
@@ -40,6 +41,7 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate token}: creates, lists and revokes the RPC tokens of a running node, and invites people. */
 @Command(
         name = "token",
+        addMethodSubcommands = false,
         header = "Create, list or revoke the RPC tokens of a running node.",
         description = "These commands need the scope admin. On the node's machine, the user that runs the node has"
                 + " that scope automatically.",
@@ -51,7 +53,7 @@ import picocli.CommandLine.Parameters;
             "  quorate token list",
             "  quorate token revoke ci"
         })
-public final class TokenCommand implements Callable<Integer> {
+public final class TokenCommand implements Callable<Integer>, CommandGroup {
     private static final Columns TABLE = new Columns("%-20s %-20s  %-30s  %-12s %s");
 
     private final Terminal terminal;

@@ -9,6 +9,7 @@ import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.RevokeKey;
 import io.quorate.chain.proto.GovernanceProto.SetAddresses;
 import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.options.Force;
 import io.quorate.cli.options.KeyProofFile;
 import io.quorate.cli.rpc.ClientOptions;
@@ -22,16 +23,15 @@ import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.errors.OperatorException;
 import java.nio.file.Path;
 import java.util.List;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate member}: shows members, and makes the requests of an owner about its own member. */
 @Command(
         name = "member",
+        addMethodSubcommands = false,
         header = "Write a member file, show members, and manage your own member's keys.",
         synopsisSubcommandLabel = "COMMAND",
         description = "%nEach change is a request that the member's owner key signs. Pass --owner-key to sign and"
@@ -46,27 +46,29 @@ import picocli.CommandLine.Parameters;
             "  quorate member sign request.json --owner-key owner.json --out signed.json",
             "  quorate member submit signed.json"
         })
-public final class MemberCommand {
+public final class MemberCommand implements CommandGroup {
     private static final Columns TABLE = new Columns("%-16s %-9s %-16s %10s %10s  %s");
     private static final String PROOF_HELP = "A file from quorate member prove-key.";
 
     private final Terminal terminal;
     private final ScryptCost keyCost;
+    private final List<String> urlSettings;
 
-    public MemberCommand(Terminal terminal, ScryptCost keyCost) {
+    public MemberCommand(Terminal terminal, ScryptCost keyCost, List<String> urlSettings) {
         this.terminal = terminal;
         this.keyCost = keyCost;
+        this.urlSettings = urlSettings;
     }
 
-    /** The command with all its subcommands. */
-    public CommandSpec specification(List<String> urlSettings) {
-        return CommandSpec.forAnnotatedObject(this)
-                .addSubcommand("new", new CommandLine(new NewMemberCommand(terminal, keyCost, urlSettings)))
-                .addSubcommand("new-node", new CommandLine(new NewNodeCommand(terminal, keyCost, urlSettings)))
-                .addSubcommand("adopt", new CommandLine(new AdoptCommand(terminal, keyCost)))
-                .addSubcommand("show", new CommandLine(new ShowMemberCommand(terminal)))
-                .addSubcommand("prove-key", new CommandLine(new ProveKeyCommand(terminal)))
-                .addSubcommand("sign", new CommandLine(new SignCommand(terminal)));
+    @Override
+    public List<Object> subcommands() {
+        return List.of(
+                new NewMemberCommand(terminal, keyCost, urlSettings),
+                new NewNodeCommand(terminal, keyCost, urlSettings),
+                new AdoptCommand(terminal, keyCost),
+                new ShowMemberCommand(terminal),
+                new ProveKeyCommand(terminal),
+                new SignCommand(terminal));
     }
 
     @Command(

@@ -7,6 +7,7 @@ import io.quorate.api.rpc.GovernanceAnswers.ProposalList;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.Withdraw;
+import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;
@@ -17,16 +18,15 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.node.errors.OperatorException;
 import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate proposal}: makes, shows and approves the changes that need a quorum. */
 @Command(
         name = "proposal",
+        addMethodSubcommands = false,
         header = "Govern the network: admit and expel members, set stake and parameters, schedule upgrades.",
         synopsisSubcommandLabel = "COMMAND",
         description =
@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
             "  quorate proposal show ID",
             "  quorate proposal approve ID --owner-key owner.json"
         })
-public final class ProposalCommand {
+public final class ProposalCommand implements CommandGroup {
     private static final String ID_HELP = "The proposal's id: 64 hexadecimal digits.";
     private static final int PAGE = 50;
 
@@ -48,10 +48,9 @@ public final class ProposalCommand {
         this.terminal = terminal;
     }
 
-    /** The command with all its subcommands. */
-    public CommandSpec specification() {
-        return CommandSpec.forAnnotatedObject(this)
-                .addSubcommand("parameters", new CommandLine(new ParametersCommand(terminal)));
+    @Override
+    public List<Object> subcommands() {
+        return List.of(new ParametersCommand(terminal));
     }
 
     @Command(

@@ -2,6 +2,7 @@ package io.quorate.cli.signer;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
+import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.options.Rounds;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.signature.SignatureScheme;
@@ -15,15 +16,14 @@ import io.quorate.protocol.types.Round;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code quorate signer}: see signer.md, Move a validator to a signer. */
 @Command(
         name = "signer",
+        addMethodSubcommands = false,
         header = "Keep consensus keys on another host, in a PKCS #11 token or a keystore.",
         synopsisSubcommandLabel = "COMMAND",
         description =
@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
             "",
             "This product includes software developed by Stiftung SIC."
         })
-public final class SignerCommand {
+public final class SignerCommand implements CommandGroup {
     static final String KEY_HELP = "The name of the key at this signer.";
 
     private final Terminal terminal;
@@ -45,11 +45,9 @@ public final class SignerCommand {
         this.terminal = terminal;
     }
 
-    /** The command with all its subcommands. */
-    public CommandSpec specification() {
-        return CommandSpec.forAnnotatedObject(this)
-                .addSubcommand("run", new CommandLine(new RunSignerCommand(terminal)))
-                .addSubcommand("prove", new CommandLine(new ProveCommand(terminal)));
+    @Override
+    public List<Object> subcommands() {
+        return List.of(new RunSignerCommand(terminal), new ProveCommand(terminal));
     }
 
     @Command(

@@ -12,6 +12,7 @@ import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.api.rpc.NodeAnswers.Unbanned;
 import io.quorate.api.rpc.NodeAnswers.Uplink;
 import io.quorate.api.text.Durations;
+import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.options.Force;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.ClientOptions;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate peers}: lists the peers of a node, adds one, or manages bans. */
 @Command(
         name = "peers",
+        addMethodSubcommands = false,
         header = "List, add or ban the peers of a node.",
         footer = {
             "",
@@ -43,7 +45,7 @@ import picocli.CommandLine.Parameters;
             "  quorate peers add /dns4/node.example.org/tcp/30333/p2p/PEER_ID",
             "  quorate peers ban acme --time 2h"
         })
-public final class PeersCommand extends ClientCommand<Peers> {
+public final class PeersCommand extends ClientCommand<Peers> implements CommandGroup {
     private static final Columns TABLE = new Columns("%-16s %-9s %9s %10s %9s %9s %9s %7s  %-8s %-16s %-52s %s");
     private static final String TARGET =
             "A member's name, or a peer id. The id of a member's node stands for the member.";

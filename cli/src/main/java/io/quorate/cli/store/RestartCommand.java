@@ -9,6 +9,7 @@ import io.quorate.cli.genesis.ParameterOptions;
 import io.quorate.cli.genesis.ShortEpochs;
 import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.ChainOption;
+import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.options.Force;
 import io.quorate.cli.options.ModuleOption;
 import io.quorate.cli.options.TrustedOption;
@@ -39,12 +40,13 @@ import picocli.CommandLine.Option;
 /** {@code quorate restart}: chain-restart.md, More than a third is lost for good. */
 @Command(
         name = "restart",
+        addMethodSubcommands = false,
         header = "Restart a chain that has permanently lost its quorum.",
         synopsisSubcommandLabel = "COMMAND",
         description = "%nCreates a new chain with a different validator set from the last final state of the"
                 + " old one. This is a last resort: read docs/operate/chain-restart.md first.%n",
         footer = {"", "Examples:", RestartCommand.PLAN, RestartCommand.APPLY})
-public record RestartCommand(Terminal terminal) {
+public record RestartCommand(Terminal terminal) implements CommandGroup {
     private static final Columns VALIDATORS = new Columns("%-11s %-12s stake %-8s key %s account %s");
 
     static final String PLAN =

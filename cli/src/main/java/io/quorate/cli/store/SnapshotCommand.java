@@ -6,6 +6,7 @@ import io.quorate.api.rpc.NodeAnswers.SnapshotCopy;
 import io.quorate.api.rpc.NodeAnswers.SnapshotList;
 import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.ChainOption;
+import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.options.ModuleOption;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.ClientOptions;
@@ -40,6 +41,7 @@ import picocli.CommandLine.Option;
 /** {@code quorate snapshot}: the snapshots of a node, and the files that other nodes start from. */
 @Command(
         name = "snapshot",
+        addMethodSubcommands = false,
         header = "Create, list, export, import or verify snapshots of the state.",
         synopsisSubcommandLabel = "COMMAND",
         description = {
@@ -57,7 +59,7 @@ import picocli.CommandLine.Option;
             "  quorate snapshot import --base-path NEW --chain mine.json --in state.snapshot",
             "  quorate snapshot verify --chain mine.json --in state.snapshot"
         })
-public record SnapshotCommand(Terminal terminal) {
+public record SnapshotCommand(Terminal terminal) implements CommandGroup {
     @Command(
             name = "create",
             header = "Make a running node take a snapshot now, and offer it to its peers.",

@@ -7,6 +7,7 @@ import io.quorate.api.rpc.KvAnswers.Written;
 import io.quorate.api.text.Quoted;
 import io.quorate.api.text.Utf8Text;
 import io.quorate.chain.module.Operation;
+import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DataStreams;
@@ -16,20 +17,21 @@ import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.values.KvModule;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Bytes;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate kv}: reads and writes the key-value store. */
 @Command(
         name = "kv",
+        addMethodSubcommands = false,
         header = "Read and write the key-value store.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {"", "Examples:", "  quorate kv put colour blue", "  quorate kv get acme/colour"})
-public final class KvCommand {
+public final class KvCommand implements CommandGroup {
 
     private static final String KEY = "The key. Without a slash it is in your member's namespace.";
 
@@ -41,12 +43,9 @@ public final class KvCommand {
         this.data = new DataStreams(terminal);
     }
 
-    /** The command with its subcommands. */
-    public CommandSpec specification() {
-        return CommandSpec.forAnnotatedObject(this)
-                .addSubcommand("get", CommandSpec.forAnnotatedObject(new KvGetCommand(terminal)))
-                .addSubcommand("list", CommandSpec.forAnnotatedObject(new KvListCommand(terminal)))
-                .addSubcommand("watch", CommandSpec.forAnnotatedObject(new KvWatchCommand(terminal)));
+    @Override
+    public List<Object> subcommands() {
+        return List.of(new KvGetCommand(terminal), new KvListCommand(terminal), new KvWatchCommand(terminal));
     }
 
     @Command(

@@ -8,6 +8,7 @@ import io.quorate.api.text.Durations;
 import io.quorate.cli.audit.ReceiptCommand;
 import io.quorate.cli.blocks.ListTransactionsCommand;
 import io.quorate.cli.blocks.TransactionText;
+import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;
@@ -23,12 +24,11 @@ import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
             "  quorate tx ID --expiry 2026-11-30T21:00:00Z --wait 30s",
             "  quorate tx list --member alice"
         })
-public final class TxCommand implements Callable<Integer> {
+public final class TxCommand implements Callable<Integer>, CommandGroup {
     private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
     private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
@@ -87,10 +87,9 @@ public final class TxCommand implements Callable<Integer> {
         this.terminal = terminal;
     }
 
-    /** The command with its subcommand. */
-    public CommandSpec specification() {
-        return CommandSpec.forAnnotatedObject(this)
-                .addSubcommand("list", new CommandLine(new ListTransactionsCommand(terminal)));
+    @Override
+    public List<Object> subcommands() {
+        return List.of(new ListTransactionsCommand(terminal));
     }
 
     private enum Status {

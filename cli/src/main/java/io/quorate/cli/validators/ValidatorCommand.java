@@ -15,6 +15,7 @@ import io.quorate.chain.staking.StakingCalls;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.cli.members.GovernanceClient;
 import io.quorate.cli.members.OwnerOptions;
+import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.options.Force;
 import io.quorate.cli.options.OperatorKeyOptions;
 import io.quorate.cli.options.SchemeOption;
@@ -45,6 +46,7 @@ import picocli.CommandLine.Option;
 /** {@code quorate validator}: shows the validators, and submits a validator's requests to join, leave or unjail. */
 @Command(
         name = "validator",
+        addMethodSubcommands = false,
         header = "Manage the validator set: status, join, leave and unjail.",
         synopsisSubcommandLabel = "COMMAND",
         description =
@@ -56,7 +58,7 @@ import picocli.CommandLine.Option;
             "  quorate validator join --base-path /var/lib/quorate",
             "  quorate validator unjail --base-path /var/lib/quorate"
         })
-public final class ValidatorCommand {
+public final class ValidatorCommand implements CommandGroup {
     private static final Columns TABLE = new Columns("%-16s %-16s %12s %12s %12s %11s %5s  %s");
 
     private final Terminal terminal;

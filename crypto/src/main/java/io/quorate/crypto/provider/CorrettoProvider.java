@@ -34,6 +34,11 @@ public final class CorrettoProvider {
         disabled = true;
     }
 
+    /** Undoes {@link #disable}, for a process that finds much work. Call it before the first hash or signature. */
+    public static void enable() {
+        disabled = false;
+    }
+
     private static Optional<Provider> load() {
         try {
             return Optional.of(Class.forName(CLASS, true, loader())

@@ -1,9 +1,9 @@
 package io.quorate.apps.approvals.cli;
 
+import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.terminal.Terminal;
-import picocli.CommandLine;
+import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** {@code quorate approval}. */
 @Command(
@@ -13,19 +13,19 @@ import picocli.CommandLine.Model.CommandSpec;
         description =
                 "%nTo open a request, use quorate request. To vote on one, use quorate approve or quorate reject. To wait for its approval, use quorate gate.%n",
         footer = {"", "Examples:", "  quorate approval list --waiting", "  quorate approval show release-1.4.0"})
-public final class ApprovalCommand {
+public final class ApprovalCommand implements CommandGroup {
     private final Terminal terminal;
 
     public ApprovalCommand(Terminal terminal) {
         this.terminal = terminal;
     }
 
-    /** The command with all its subcommands. */
-    public CommandSpec specification() {
-        return CommandSpec.forAnnotatedObject(this)
-                .addSubcommand("list", new CommandLine(new ListApprovalsCommand(terminal)))
-                .addSubcommand("show", new CommandLine(new ShowApprovalCommand(terminal)))
-                .addSubcommand("cancel", new CommandLine(new CancelApprovalCommand(terminal)))
-                .addSubcommand("prune", new CommandLine(new PruneApprovalsCommand(terminal)));
+    @Override
+    public List<Object> subcommands() {
+        return List.of(
+                new ListApprovalsCommand(terminal),
+                new ShowApprovalCommand(terminal),
+                new CancelApprovalCommand(terminal),
+                new PruneApprovalsCommand(terminal));
     }
 }

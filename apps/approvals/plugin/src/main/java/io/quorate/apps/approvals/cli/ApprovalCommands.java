@@ -17,13 +17,12 @@ public final class ApprovalCommands implements CommandPlugin {
     @Override
     public List<CommandEntry> commands() {
         return List.of(
-                new CommandEntry("policy", Group.APPLICATIONS, terminal -> new PolicyCommand(terminal).specification()),
+                new CommandEntry("policy", Group.APPLICATIONS, terminal -> new PolicyCommand(terminal)),
                 new CommandEntry("request", Group.APPLICATIONS, terminal -> new RequestCommand(terminal)),
                 new CommandEntry("approve", Group.APPLICATIONS, terminal -> new ApproveCommand(terminal)),
                 new CommandEntry("reject", Group.APPLICATIONS, terminal -> new RejectCommand(terminal)),
                 new CommandEntry("withdraw", Group.APPLICATIONS, terminal -> new WithdrawCommand(terminal)),
-                new CommandEntry(
-                        "approval", Group.APPLICATIONS, terminal -> new ApprovalCommand(terminal).specification()),
+                new CommandEntry("approval", Group.APPLICATIONS, terminal -> new ApprovalCommand(terminal)),
                 new CommandEntry(
                         "webhook",
                         Group.APPLICATIONS,

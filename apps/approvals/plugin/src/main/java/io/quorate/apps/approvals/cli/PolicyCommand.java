@@ -1,9 +1,9 @@
 package io.quorate.apps.approvals.cli;
 
+import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.terminal.Terminal;
-import picocli.CommandLine;
+import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** {@code quorate policy}. */
 @Command(
@@ -19,20 +19,20 @@ import picocli.CommandLine.Model.CommandSpec;
             "  quorate policy show --policy acme/releases",
             "  quorate policy amend --remove acme/ann --add-person acme/dan=dan.pub"
         })
-public final class PolicyCommand {
+public final class PolicyCommand implements CommandGroup {
     private final Terminal terminal;
 
     public PolicyCommand(Terminal terminal) {
         this.terminal = terminal;
     }
 
-    /** The command with all its subcommands. */
-    public CommandSpec specification() {
-        return CommandSpec.forAnnotatedObject(this)
-                .addSubcommand("create", new CommandLine(new CreatePolicyCommand(terminal)))
-                .addSubcommand("show", new CommandLine(new ShowPolicyCommand(terminal)))
-                .addSubcommand("amend", new CommandLine(new AmendPolicyCommand(terminal)))
-                .addSubcommand("revoke", new CommandLine(new RevokePolicyKeyCommand(terminal)))
-                .addSubcommand("lift", new CommandLine(new LiftRevocationCommand(terminal)));
+    @Override
+    public List<Object> subcommands() {
+        return List.of(
+                new CreatePolicyCommand(terminal),
+                new ShowPolicyCommand(terminal),
+                new AmendPolicyCommand(terminal),
+                new RevokePolicyKeyCommand(terminal),
+                new LiftRevocationCommand(terminal));
     }
 }

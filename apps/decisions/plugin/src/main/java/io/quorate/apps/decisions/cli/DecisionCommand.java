@@ -1,9 +1,9 @@
 package io.quorate.apps.decisions.cli;
 
+import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.terminal.Terminal;
-import picocli.CommandLine;
+import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** {@code quorate decision}: opens, lists and shows decisions, and votes in secret ballots. */
 @Command(
@@ -18,20 +18,20 @@ import picocli.CommandLine.Model.CommandSpec;
             "  quorate decision show budget",
             "  quorate decision list --status open"
         })
-public final class DecisionCommand {
+public final class DecisionCommand implements CommandGroup {
     private final Terminal terminal;
 
     public DecisionCommand(Terminal terminal) {
         this.terminal = terminal;
     }
 
-    /** The command with all its subcommands. */
-    public CommandSpec specification() {
-        return CommandSpec.forAnnotatedObject(this)
-                .addSubcommand("open", new CommandLine(new OpenCommand(terminal)))
-                .addSubcommand("list", new CommandLine(new ListDecisionsCommand(terminal)))
-                .addSubcommand("show", new CommandLine(new ShowDecisionCommand(terminal)))
-                .addSubcommand("commit", new CommandLine(new CommitCommand(terminal)))
-                .addSubcommand("reveal", new CommandLine(new RevealCommand(terminal)));
+    @Override
+    public List<Object> subcommands() {
+        return List.of(
+                new OpenCommand(terminal),
+                new ListDecisionsCommand(terminal),
+                new ShowDecisionCommand(terminal),
+                new CommitCommand(terminal),
+                new RevealCommand(terminal));
     }
 }

@@ -16,8 +16,7 @@ public final class DecisionCommands implements CommandPlugin {
     @Override
     public List<CommandEntry> commands() {
         return List.of(
-                new CommandEntry(
-                        "decision", Group.APPLICATIONS, terminal -> new DecisionCommand(terminal).specification()),
+                new CommandEntry("decision", Group.APPLICATIONS, terminal -> new DecisionCommand(terminal)),
                 new CommandEntry("vote", Group.APPLICATIONS, terminal -> new VoteCommand(terminal)));
     }
 

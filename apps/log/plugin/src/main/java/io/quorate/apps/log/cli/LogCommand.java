@@ -8,6 +8,7 @@ import io.quorate.apps.log.client.LogAnswers.LogDetails;
 import io.quorate.apps.log.client.LogAnswers.LogList;
 import io.quorate.apps.log.client.LogAnswers.Trimmed;
 import io.quorate.apps.log.client.LogClient;
+import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
@@ -21,32 +22,31 @@ import io.quorate.modules.log.LogModule;
 import io.quorate.modules.log.LogNames;
 import io.quorate.modules.proto.LogProto;
 import io.quorate.node.errors.OperatorException;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate log}. */
 @Command(
         name = "log",
+        addMethodSubcommands = false,
         header = "Append to ordered logs, and read and follow them.",
         synopsisSubcommandLabel = "COMMAND",
         description =
                 "%nA member's own log is named MEMBER/NAME, and its first append creates it. Its owner can let"
                         + " other members append. A shared log is named @NAME, and a proposal creates it. Development chains have the shared log @shared.%n",
         footer = {"", "Examples:", "  quorate log append @shared hello", "  quorate log follow @shared"})
-record LogCommand(Terminal terminal) {
+record LogCommand(Terminal terminal) implements CommandGroup {
     static final String LOG = "The log: MEMBER/NAME, NAME for your member, or @NAME for a shared log.";
 
     private static final Columns TABLE = new Columns("%-32s %10s %10s  %-10s %s");
 
-    CommandSpec specification() {
-        return CommandSpec.forAnnotatedObject(this)
-                .addSubcommand("append", CommandSpec.forAnnotatedObject(new LogAppendCommand(terminal)))
-                .addSubcommand("export", CommandSpec.forAnnotatedObject(new LogExportCommand(terminal)))
-                .addSubcommand("share", CommandSpec.forAnnotatedObject(new LogShareCommand(terminal)));
+    @Override
+    public List<Object> subcommands() {
+        return List.of(new LogAppendCommand(terminal), new LogExportCommand(terminal), new LogShareCommand(terminal));
     }
 
     @Command(

@@ -12,8 +12,7 @@ import java.util.Optional;
 public final class LogCommands implements CommandPlugin {
     @Override
     public List<CommandEntry> commands() {
-        return List.of(
-                new CommandEntry("log", CommandEntry.Group.DATA, terminal -> new LogCommand(terminal).specification()));
+        return List.of(new CommandEntry("log", CommandEntry.Group.DATA, terminal -> new LogCommand(terminal)));
     }
 
     @Override

@@ -29,6 +29,9 @@ public interface Caller {
         return Duration.ZERO;
     }
 
+    /** Whether the caller wants each value only once (rpc.md, Lean answers). */
+    boolean lean();
+
     /**
      * For how long a call waits until a transaction is final. It ends a little before the caller's {@link #timeout}, so
      * that the error, which names the transaction, still arrives.
@@ -46,11 +49,11 @@ public interface Caller {
      * @param share the memory budget of the response
      */
     static Caller overHttp(ResourceScope from, Rights rights, Lease share) {
-        return new Http(from, rights, share, Duration.ZERO);
+        return new Http(from, rights, share, Duration.ZERO, false);
     }
 
     /** A caller over plain HTTP, which cannot get notifications. */
-    record Http(ResourceScope from, Rights rights, Lease share, Duration timeout) implements Caller {
+    record Http(ResourceScope from, Rights rights, Lease share, Duration timeout, boolean lean) implements Caller {
         private static final int MAX_RESPONSE_BYTES = 16 << 20;
 
         @Override

@@ -56,9 +56,10 @@ public final class RpcFunctions {
                         values.add(arguments);
                     }
                     Object answer = call(owner, function, values.toArray());
+                    boolean lean = arguments.caller().lean();
                     return answer instanceof CompletableFuture<?> later
-                            ? later.thenApply(done -> toJson((RpcAnswer<?>) done, result))
-                            : CompletableFuture.completedFuture(toJson(new RpcAnswer.Result<>(answer), result));
+                            ? later.thenApply(done -> toJson((RpcAnswer<?>) done, result, lean))
+                            : CompletableFuture.completedFuture(toJson(new RpcAnswer.Result<>(answer), result, lean));
                 });
     }
 
@@ -82,9 +83,10 @@ public final class RpcFunctions {
         }
     }
 
-    private static RpcAnswer<JsonNode> toJson(RpcAnswer<?> answer, JsonForm form) {
+    private static RpcAnswer<JsonNode> toJson(RpcAnswer<?> answer, JsonForm form, boolean lean) {
         return answer instanceof RpcAnswer.Result<?> result
-                ? new RpcAnswer.Result<>(form.writer().apply(result.value()), result.onUnsent(), result.errorData())
+                ? new RpcAnswer.Result<>(
+                        form.writer().write(result.value(), lean), result.onUnsent(), result.errorData())
                 : new RpcAnswer.Failure<>(((RpcAnswer.Failure<?>) answer).error());
     }
 }

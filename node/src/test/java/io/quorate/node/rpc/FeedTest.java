@@ -85,7 +85,7 @@ class FeedTest {
     }
 
     private static void subscribe(JsonRpc rpc, Subscriber subscriber, String topic, long from) {
-        Subscriber.Message message = subscriber.message(new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0));
+        Subscriber.Message message = subscriber.message(new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0), false);
         String call =
                 "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"subscribe\",\"params\":[\"" + topic + "\"," + from + "]}";
         byte[] answer = rpc.answer(call.getBytes(StandardCharsets.UTF_8), message)

@@ -42,8 +42,8 @@ public final class Subscriber {
      *
      * @param share memory budget of the response
      */
-    public Message message(Lease share) {
-        return new Message(share);
+    public Message message(Lease share, boolean lean) {
+        return new Message(share, lean);
     }
 
     /**
@@ -52,9 +52,16 @@ public final class Subscriber {
      */
     public final class Message implements Caller {
         private final Lease share;
+        private final boolean lean;
 
-        private Message(Lease share) {
+        private Message(Lease share, boolean lean) {
             this.share = share;
+            this.lean = lean;
+        }
+
+        @Override
+        public boolean lean() {
+            return lean;
         }
 
         @Override

@@ -30,6 +30,7 @@ record CallSocket(
         ResourceScope from,
         Rights rights,
         Optional<RpcError> refusal,
+        boolean lean,
         Supplier<Optional<Tokens.Invalid>> tokenProblem,
         SocketLimits limits,
         Drain drain)
@@ -57,7 +58,7 @@ record CallSocket(
         return new Listener() {
             @Override
             public void received(byte[] message) {
-                Subscriber.Message caller = subscriber.message(shares.apply(from));
+                Subscriber.Message caller = subscriber.message(shares.apply(from), lean);
                 int length = message.length;
                 drain.callBegan();
                 calls.admit(

@@ -76,7 +76,7 @@ class SubscriberTest {
     }
 
     private Subscriber.Message message() {
-        return subscriber.message(new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0));
+        return subscriber.message(new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0), false);
     }
 
     private Subscription subscribe(Subscriber.Message message) {

@@ -3,6 +3,7 @@ package io.quorate.system.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers;
@@ -10,6 +11,7 @@ import io.quorate.apps.log.client.LogClient;
 import io.quorate.apps.log.client.LogRange;
 import io.quorate.cli.CommandResult;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.RpcConnection;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.VerifyingReader;
 import io.quorate.modules.log.LogTables;
@@ -29,6 +31,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -219,6 +222,26 @@ class VerifiedLogTest {
                         LyingNode.body(exchange, isFirst.getAndSet(false) ? truth.toString() : BEGINS_AT_4));
 
         assertThat(run("read").err()).contains("does not prove it");
+    }
+
+    @Test
+    void aCommandAsksForALeanAnswerAndARawCallDoesNot() throws Exception {
+        List<Boolean> lean = new CopyOnWriteArrayList<>();
+        proxy.lie("log.read", (exchange, truth) -> {
+            lean.add(exchange.getRequestURI().getQuery().contains("&lean=true"));
+            truth.at("/result/entries").forEach(entry -> ((ObjectNode) entry).remove("dataHex"));
+            LyingNode.body(exchange, truth.toString());
+        });
+
+        assertThat(CommandResult.of("log", "read", "@shared", "--limit=1", "--json", "--rpc=" + proxy.url())
+                        .out())
+                .contains("\"data\":\"a\",\"dataHex\":\"61\"");
+        assertThat(lean).containsOnly(true);
+
+        lean.clear();
+        new RpcConnection(proxy.url(), Duration.ofMinutes(1), Optional.empty())
+                .call("log.read", Json.object().put("log", "@shared"), Duration.ZERO);
+        assertThat(lean).containsOnly(false);
     }
 
     @Test

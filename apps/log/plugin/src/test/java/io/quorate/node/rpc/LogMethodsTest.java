@@ -57,6 +57,16 @@ class LogMethodsTest extends HistoryFixture {
         assertThat(page.findValuesAsText("data")).containsExactly("x");
         assertThat(page.findValuesAsText("dataHex")).containsExactly("78", "ff00");
         assertThat(page.get("next").asLong()).isEqualTo(3);
+        try (TestSocket socket = new TestSocket(rpc.server.address(), "lean=true")) {
+            JsonNode lean = socket.call("log.read", "['a']").at("/result/entries");
+            socket.call("subscribe", "{'topic':'log','log':'a'}");
+
+            assertThat(lean.findValuesAsText("data")).containsExactly("x");
+            assertThat(lean.findValuesAsText("dataHex")).containsExactly("ff00");
+            assertThat(lean)
+                    .allSatisfy(entry ->
+                            assertThat(socket.notification().get("event")).isEqualTo(entry));
+        }
     }
 
     @Test

@@ -24,23 +24,25 @@ record LogTopic(
         @Values(min = 1, fallback = "the oldest")
         Optional<Long> fromIndex) {
     static RowTopic<LogTopic> of(LogLookup logs) {
-        return new RowTopic<>(LogModule.NAME, LogTopic.class, (given, caller) -> given.select(logs.of(caller)));
+        return new RowTopic<>(
+                LogModule.NAME, LogTopic.class, (given, caller) -> given.select(logs.of(caller), caller.lean()));
     }
 
-    private RowTopic.Rows select(LogLookup logs) throws RpcException {
+    private RowTopic.Rows select(LogLookup logs, boolean lean) throws RpcException {
         String name = logs.fullName(log.orElseThrow(() -> Arguments.invalid("log", "is required for the topic log")));
         Log head = logs.readable(logs.node().blocks().state(), name, fromIndex);
-        return new Entries(name, fromIndex.orElse(head.getOldest()));
+        return new Entries(name, fromIndex.orElse(head.getOldest()), lean);
     }
 
-    private record Entries(String log, long first) implements RowTopic.Rows {
+    private record Entries(String log, long first, boolean lean) implements RowTopic.Rows {
         @Override
         public Optional<RowTopic.Row> read(StateReader state, long index) throws RpcException {
             Optional<Entry> row = LogTables.entry(state, log, index);
             if (row.isEmpty()) {
                 LogLookup.requireKept(LogTables.head(state, log), index);
             }
-            return row.map(LogEntry::of).map(entry -> new RowTopic.Row(entry.height(), Json.of(entry)));
+            return row.map(LogEntry::of)
+                    .map(entry -> new RowTopic.Row(entry.height(), lean ? Json.lean(entry) : Json.of(entry)));
         }
     }
 }

@@ -11,14 +11,15 @@ import org.slf4j.LoggerFactory;
 final class ElasticMemory {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
 
-    /** Java frees direct buffers and its compilers' memory only some seconds after their last use. */
+    /** Java frees its compilers' memory at this interval. */
     private static final int TRIM_SECONDS = 5;
 
     private final Node node;
     private final ElasticHeap heap;
     private final Activity activity = new Activity();
     private Optional<Future<?>> storeRelease = Optional.empty();
-    private int trimsLeft;
+    private long seconds;
+    private boolean canTrim = true;
 
     private ElasticMemory(Node node, ElasticHeap heap) {
         this.node = node;
@@ -32,6 +33,7 @@ final class ElasticMemory {
 
     /** In this order: the collection frees the buffers that the store has dropped, and the C library gets them. */
     private void check() {
+        heap.adapt();
         if (activity.record(heap.allocatedBytes())) {
             storeRelease = Optional.of(node.releaseStoreMemory());
         }
@@ -39,9 +41,8 @@ final class ElasticMemory {
             storeRelease = Optional.empty();
             LOG.debug("the node is idle: returning memory to the system");
             heap.reset();
-            trimsLeft = TRIM_SECONDS;
-        } else if (trimsLeft > 0) {
-            trimsLeft--;
+        }
+        if (canTrim && ++seconds % TRIM_SECONDS == 0) {
             trim();
         }
     }
@@ -51,7 +52,7 @@ final class ElasticMemory {
         try {
             CLibrary.function("malloc_trim").invokeInt(new Object[] {new NativeLong(0)});
         } catch (LinkageError e) {
-            trimsLeft = 0;
+            canTrim = false;
             LOG.debug("the C library keeps its free memory: {}", e.toString());
         }
     }

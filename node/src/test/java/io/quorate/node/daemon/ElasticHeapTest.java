@@ -25,11 +25,13 @@ class ElasticHeapTest {
 
         assertThat(megabytes.get(0)).as("heap at the start").isLessThan(70);
         assertThat(megabytes.get(1)).as("estimate of 500 MB of garbage").isBetween(450L, 550L);
-        assertThat(megabytes.get(2)).as("heap after a reset").isBetween(110L, 150L);
+        assertThat(megabytes.get(2)).as("heap after a reset").isBetween(70L, 100L);
         assertThat(megabytes.get(3)).as("heap after another collection").isGreaterThanOrEqualTo(megabytes.get(2));
         assertThat(megabytes.get(4)).as("resident memory returned of 150 MB").isGreaterThan(130);
-        assertThat(megabytes.get(5)).as("heap after that").isBetween(110L, 150L);
-        assertThat(megabytes.get(6)).as("heap with 400 MB of full queues").isGreaterThan(400);
+        assertThat(megabytes.get(5)).as("heap after that").isBetween(70L, 100L);
+        assertThat(megabytes.get(6)).as("heap after rare collections").isEqualTo(megabytes.get(5));
+        assertThat(megabytes.get(7)).as("heap after frequent ones").isGreaterThan(megabytes.get(5) + 15);
+        assertThat(megabytes.get(8)).as("heap with 400 MB of full queues").isGreaterThan(400);
     }
 
     @ParameterizedTest
@@ -91,9 +93,21 @@ class ElasticHeapTest {
             heap.reset();
             print(before - residentBytes());
             print(Runtime.getRuntime().totalMemory());
+            collectEvery(10, heap);
+            collectEvery(2, heap);
             Arrays.setAll(live, any -> new byte[2_000_000]);
             print(Runtime.getRuntime().totalMemory());
             Reference.reachabilityFence(live);
+        }
+
+        private static void collectEvery(int seconds, ElasticHeap heap) {
+            for (int second = 1; second <= 3 * seconds; second++) {
+                heap.adapt();
+                if (second % seconds == 0) {
+                    System.gc();
+                }
+            }
+            print(Runtime.getRuntime().totalMemory());
         }
 
         private static long residentBytes() throws IOException {

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * The setting {@code --memory}, and the shares into which it is divided (limits.md, Memory).
  * All sizes are in bytes. The launcher repeats the calculation of Java's limits, and a test compares the two.
  *
- * @param total all that the process may take, except for the page cache of mapped files
+ * @param total all that the process may take, except for the page cache of the state tree's files
  */
 public record MemoryBudget(long total) {
     private static final long MB = 1_000_000;
@@ -72,7 +72,9 @@ public record MemoryBudget(long total) {
 
     /** The store's caches and write buffers, outside the heap, which grow only beyond the largest default. Up to half is direct memory. */
     public long store() {
-        return Math.min(total * 30 / 100, SMALL_STORE + Math.max(0, total - FULL_TOTAL) / 2);
+        return total <= FULL_TOTAL
+                ? Math.min(total / 6, SMALL_STORE)
+                : Math.min(total * 30 / 100, SMALL_STORE + (total - FULL_TOTAL) / 2);
     }
 
     /** The part of {@link #store} for a snapshot that is being restored, which may happen while the node runs. */
@@ -90,9 +92,12 @@ public record MemoryBudget(long total) {
         return Math.min(400 * MB, total * 8 / 100);
     }
 
-    /** An estimate of what no option limits: classes, compiled code, compilers, stacks, and fragmentation. */
+    /**
+     * The program itself, as measured: 90 MB of classes, 40 of native libraries, 35 of compiled code, and Java's
+     * compilers, tables and stacks.
+     */
     long runtime() {
-        return 125 * MB + total * 4 / 100;
+        return 190 * MB + total * 4 / 100;
     }
 
     /** The rest. */

@@ -40,7 +40,7 @@ class MemoryBudgetTest {
     @Test
     void javaGetsTheHeapAndALimitOfDirectMemoryThatNoBudgetReaches() {
         assertThat(MemoryBudget.MINIMUM.describe(172_000_000))
-                .isEqualTo("512 MB: heap 175, store 150, network 40, Java itself 145");
+                .isEqualTo("512 MB: heap 175, store 85, network 40, Java itself 210");
         assertThat(MemoryBudget.MINIMUM.javaOptions(List.of()))
                 .containsExactly("-XX:MaxDirectMemorySize=488m", "-Xmx167m", "-Xmn33m");
     }
@@ -61,9 +61,9 @@ class MemoryBudgetTest {
 
     @Test
     void theStoreIsSmallUnlessMoreThanTheLargestDefaultIsGiven() {
-        assertThat(Stream.of("512MB", "2GB", "4GB", "20GB")
+        assertThat(Stream.of("512MB", "900MB", "2GB", "4GB", "20GB")
                         .map(size -> MemoryBudget.parse(size).store() / 1_000_000))
-                .containsExactly(150L, 150L, 1_150L, 6_000L);
+                .containsExactly(85L, 150L, 150L, 1_150L, 6_000L);
     }
 
     @Test

@@ -29,11 +29,7 @@ final class BenchLoad implements BurstLoad {
         options.forEach((option, value) -> words.add("--" + option + "=" + value));
         words.addAll(network.rpcOptions(network.validators()));
         if (!options.containsKey("node-signs")) {
-            // Each member has its own quota, and its own share of the mempool.
-            for (TestNode node : network.validators()) {
-                words.add("--key-file=" + network.files().keyFile(node.name(), "operator"));
-                words.add("--passphrase-file=" + network.files().passphrase(node.name()));
-            }
+            words.addAll(network.benchKeyOptions());
         }
         threads.start(() -> {
             try (NodeProcess bench = network.validators().get(0).release().start(List.of(), "bench-" + number, words)) {

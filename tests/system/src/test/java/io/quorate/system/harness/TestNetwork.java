@@ -205,10 +205,19 @@ public final class TestNetwork implements AutoCloseable {
     }
 
     /** The options with which a command fails over between these nodes, in this order. */
-    List<String> rpcOptions(List<TestNode> order) {
+    public List<String> rpcOptions(List<TestNode> order) {
         List<String> options = new ArrayList<>();
         order.forEach(node -> options.add("--rpc=" + node.url()));
         return with(options, List.of("--rpc-ca-file=" + files.authority(), "--rpc-token-file=" + files.sharedToken()));
+    }
+
+    /** The options with which bench signs as every validator, since each has its own quota and share of the mempool. */
+    public List<String> benchKeyOptions() {
+        return validators().stream()
+                .flatMap(node -> Stream.of(
+                        "--key-file=" + files.keyFile(node.name(), "operator"),
+                        "--passphrase-file=" + files.passphrase(node.name())))
+                .toList();
     }
 
     /** Runs a command of this build in this process. It must succeed, and its output is returned. */

@@ -120,7 +120,7 @@ public final class TestNode implements NodeReader, AutoCloseable {
     }
 
     /** The current process, or the last one if the node is down. */
-    NodeProcess process() {
+    public NodeProcess process() {
         return process.orElseThrow(() -> new IllegalStateException(name() + " was not started"));
     }
 

@@ -8,7 +8,7 @@ import io.quorate.protocol.tree.LeafChange;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public final class StateAudit {
     private final Hash root;
 
     /** The page of each depth that was read last. Entries are checked in the order of their paths, so none is read twice. */
-    private final Map<Integer, Read> lastRead = new HashMap<>();
+    private final Map<Integer, Read> lastRead = new LinkedHashMap<>();
 
     private final Page received = new Page();
 

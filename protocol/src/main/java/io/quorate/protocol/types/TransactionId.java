@@ -14,14 +14,14 @@ public record TransactionId(Hash hash) implements Comparable<TransactionId> {
         return hash.toHex().substring(0, 8);
     }
 
-    // Written by hand for the same reason as in Round.
+    // Written by hand for the same reason as in Round. Module jars see them, so they are final, as generated ones are.
     @Override
-    public boolean equals(Object other) {
+    public final boolean equals(Object other) {
         return other instanceof TransactionId that && hash.equals(that.hash);
     }
 
     @Override
-    public int hashCode() {
+    public final int hashCode() {
         return hash.hashCode();
     }
 

@@ -52,7 +52,7 @@ public record LogRange(String log, long oldest, long newest, List<LogEntry> entr
     private static List<LogEntry> entries(String log, Receipt.Entries claim) {
         Receipt.Entry last = claim.entries().get(1);
         List<Entry> rows = rows(claim).map(LogRange::decode).toList();
-        long first = rows.get(0).getIndex();
+        long first = rows.isEmpty() ? 0 : rows.get(0).getIndex();
         if (last.value().isEmpty()
                 || first < 1
                 || !IntStream.range(0, rows.size()).allMatch(at -> rows.get(at).getIndex() == first + at)

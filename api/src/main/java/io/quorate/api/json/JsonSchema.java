@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.text.QuotedName;
+import io.quorate.chain.module.Encoding;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -85,19 +86,12 @@ public sealed interface JsonSchema {
                 return Mismatch.of("must have at least " + min + " characters");
             }
             // A lone surrogate has no UTF-8 encoding, so the node would sign a different text than the client sent.
-            return hasLoneSurrogate(text) ? Mismatch.of("is not well-formed Unicode") : Optional.empty();
-        }
-
-        private static boolean hasLoneSurrogate(String text) {
-            for (int i = 0; i < text.length(); i++) {
-                if (Character.isSurrogate(text.charAt(i))) {
-                    if (Character.isBmpCodePoint(text.codePointAt(i))) {
-                        return true;
-                    }
-                    i++;
-                }
+            try {
+                var unused = Encoding.utf8(text);
+                return Optional.empty();
+            } catch (IllegalArgumentException e) {
+                return Mismatch.of("is not well-formed Unicode");
             }
-            return false;
         }
     }
 

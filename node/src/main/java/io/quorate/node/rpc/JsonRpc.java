@@ -13,12 +13,11 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -35,7 +34,7 @@ public final class JsonRpc {
     /** Errors echo the id and are sent even when no memory is left for responses, so an id must be short. */
     private static final int MAX_ID_BYTES = 128;
 
-    private final Map<String, RpcMethod> methods = new HashMap<>();
+    private final Map<String, RpcMethod> methods = new TreeMap<>();
     private final int maxBatch;
     private final Permissions permissions;
     private final Turns turns;
@@ -343,7 +342,7 @@ public final class JsonRpc {
 
     private RpcError unknown(String name) {
         String shown = QuotedName.shown(name);
-        Optional<String> nearest = QuotedName.nearest(name, new TreeSet<>(methods.keySet()));
+        Optional<String> nearest = QuotedName.nearest(name, methods.keySet());
         RpcError error = RpcError.of(
                 ErrorCode.METHOD_NOT_FOUND,
                 "unknown method \"" + shown + "\""

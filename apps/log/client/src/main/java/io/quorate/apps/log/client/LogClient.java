@@ -25,7 +25,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /**
  * Appends to logs and reads them, with the errors and thread-safety of {@link QuorateClient}. The node signs the
@@ -231,8 +230,7 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
         long first = from.orElse(page.oldest());
         boolean isOtherLog = !LogNames.isShort(log) && !page.log().equals(log);
         if (isOtherLog
-                || !IntStream.range(0, entries.size())
-                        .allMatch(at -> entries.get(at).index() == first + at)
+                || !LogRange.areConsecutive(entries, LogEntry::index, first)
                 || entries.size() > limit
                 || page.next() != first + entries.size()) {
             throw new IOException("the node's entries do not match the request: try another node");

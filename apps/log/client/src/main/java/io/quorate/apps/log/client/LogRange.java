@@ -13,6 +13,7 @@ import io.quorate.protocol.types.Receipt;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -55,7 +56,7 @@ public record LogRange(String log, long oldest, long newest, List<LogEntry> entr
         long first = rows.isEmpty() ? 0 : rows.get(0).getIndex();
         if (last.value().isEmpty()
                 || first < 1
-                || !IntStream.range(0, rows.size()).allMatch(at -> rows.get(at).getIndex() == first + at)
+                || !areConsecutive(rows, Entry::getIndex, first)
                 || rows.stream().anyMatch(row -> row.getHeight() < 0 || row.getTime() < 0)
                 || !About.isEntry(
                         last, LogTables.ENTRIES.toString(), LogTables.entryKey(log, first + rows.size() - 1))) {
@@ -76,6 +77,10 @@ public record LogRange(String log, long oldest, long newest, List<LogEntry> entr
 
     private static Stream<byte[]> rows(Receipt.Entries claim) {
         return Stream.concat(claim.predecessors().stream(), claim.entries().get(1).value().stream());
+    }
+
+    static <T> boolean areConsecutive(List<T> entries, ToLongFunction<T> index, long from) {
+        return IntStream.range(0, entries.size()).allMatch(at -> index.applyAsLong(entries.get(at)) == from + at);
     }
 
     /** Accepts only the canonical encoding, which all verifiers read alike. */

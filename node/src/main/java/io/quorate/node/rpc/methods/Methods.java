@@ -49,8 +49,7 @@ public final class Methods {
         // One scan at a time bounds the memory. Calls wait in their order, so that no caller starves the others.
         Semaphore scanPermit = new Semaphore(1, true);
         TransactionLookup lookup = new TransactionLookup(node, scanPermit);
-        SignedCalls calls =
-                new SignedCalls(node, submitter, lookup, timeout, new CircuitBreaker(clocks.nanos()), workers::finish);
+        SignedCalls calls = new SignedCalls(node, submitter, lookup, timeout, clocks.nanos(), workers::finish);
         SetMembers names = new SetMembers(node.names());
         Signer account = keys.operator();
         CallerNames callers = new CallerNames(node, account.publicKey());

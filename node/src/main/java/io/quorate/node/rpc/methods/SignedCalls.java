@@ -40,8 +40,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /**
  * Sends operations that the node signs, and answers when they are final (rpc.md). The
@@ -61,6 +62,7 @@ public final class SignedCalls {
     private final TransactionSubmitter submitter;
     private final TransactionLookup lookup;
     private final Duration leastTimeout;
+    private final LongSupplier nanos;
     private final CircuitBreaker breaker;
     private final GroupCommit groups;
 
@@ -69,13 +71,14 @@ public final class SignedCalls {
             TransactionSubmitter submitter,
             TransactionLookup lookup,
             Duration leastTimeout,
-            CircuitBreaker breaker,
+            LongSupplier nanos,
             Executor completions) {
         this.node = node;
         this.submitter = submitter;
         this.lookup = lookup;
         this.leastTimeout = leastTimeout;
-        this.breaker = breaker;
+        this.nanos = nanos;
+        this.breaker = new CircuitBreaker(nanos);
         this.groups = new GroupCommit(
                 timeout -> new CompletableFuture<Boolean>()
                         .completeOnTimeout(true, timeout.toNanos(), TimeUnit.NANOSECONDS),
@@ -125,33 +128,32 @@ public final class SignedCalls {
     }
 
     /**
-     * Sends the first of these writes, and as many of the following ones as fit, in one transaction. They thus take
-     * effect in their order, and the remaining ones not at all. If one after the first fails, those before it are sent
-     * again without it.
+     * Sends writes so that they take effect in their order, in as many transactions as they need. It stops before the first that
+     * fails, and once half of the caller's timeout has passed.
      *
      * @param signer the key that {@link CallerSigners} chose
-     * @param result gets the outcomes of the operations that took effect, at least one
+     * @param mayGoOn whether a further transaction may follow one with this result
+     * @param result gets the outcomes of the first operations, at least one. The next ones may still take effect, if their transaction
+     *     has timed out
      */
     public <T> CompletableFuture<RpcAnswer<T>> sendInOrder(
-            Caller caller, Signer signer, List<Operation> operations, Function<List<Executed>, T> result) {
-        List<byte[]> encoded = operations.stream().map(Operation::encode).toList();
-        return sendUpToFailure(signing(caller, signer), GroupCommit.fitting(encoded), timeout(caller))
-                .thenApply(sent -> answer(
-                        outcome(caller, sent, 0),
-                        first -> result.apply(IntStream.range(
-                                        0, sent.transaction().operations().size())
-                                .mapToObj(index -> (Executed) outcome(caller, sent, index))
-                                .toList())));
-    }
-
-    private static CompletableFuture<Sent> sendUpToFailure(
-            GroupCommit.Signing signing, List<byte[]> operations, Duration timeout) {
-        return signing.send(operations, timeout).whenEnded().thenCompose(sent -> {
-            int failed = GroupCommit.failedOperation(sent.completion()).orElse(0);
-            return failed > 0
-                    ? sendUpToFailure(signing, operations.subList(0, failed), timeout)
-                    : CompletableFuture.completedFuture(sent);
-        });
+            Caller caller,
+            Signer signer,
+            List<Operation> operations,
+            Predicate<Executed> mayGoOn,
+            Function<List<Executed>, T> result) {
+        return new TransactionSeries(
+                        signing(caller, signer),
+                        (sent, index) -> outcome(caller, sent, index),
+                        step -> submitter.onWorker(caller.from(), step).thenCompose(Function.identity()),
+                        mayGoOn,
+                        nanos,
+                        timeout(caller))
+                .send(operations)
+                .thenApply(all -> answer(
+                        all.get(all.size() - 1),
+                        last -> result.apply(
+                                all.stream().map(Executed.class::cast).toList())));
     }
 
     private static ResourceScope scopeOfWrites(Caller caller) {

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Signs transactions, submits them, and waits until they are final. Waiting blocks no thread; the time and the number
@@ -310,12 +311,19 @@ final class TransactionSubmitter {
      * no result.
      */
     private CompletableFuture<Completion> findThrottled(ResourceScope from, TransactionId id) {
+        return onWorker(
+                from,
+                granted -> granted
+                        ? node.find(id).<Completion>map(Completion.Final::new).orElseGet(Completion.TimedOut::new)
+                        : new Completion.TimedOut());
+    }
+
+    /** Runs a later step of a call on a worker, at the caller's cost. The step gets false, on any thread, if the caller has no turn. */
+    <T> CompletableFuture<T> onWorker(ResourceScope from, Function<Boolean, T> step) {
         CompletableFuture<Boolean> turn = new CompletableFuture<>();
-        CompletableFuture<Completion> completion = turn.thenApply(granted -> granted
-                ? node.find(id).<Completion>map(Completion.Final::new).orElseGet(Completion.TimedOut::new)
-                : new Completion.TimedOut());
+        CompletableFuture<T> result = turn.thenApply(step);
         workers.run(from, () -> turn.complete(true), () -> turn.complete(false));
-        return completion;
+        return result;
     }
 
     /** Waits for the first outcome. */

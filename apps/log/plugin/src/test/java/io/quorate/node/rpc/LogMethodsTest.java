@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.apps.log.client.LogAnswers.AppendedBatch;
 import io.quorate.chain.module.Operation;
 import io.quorate.modules.log.LogCalls;
 import io.quorate.modules.log.LogModuleV2;
@@ -236,13 +238,31 @@ class LogMethodsTest extends HistoryFixture {
     }
 
     @Test
-    void aBatchIsOneTransactionWithTheFirstEntriesThatFit() {
+    void aBatchTakesAsFewTransactionsAsItsEntriesFitInto() {
         assertThat(batch("small", 256, at -> "x")).hasSize(256).containsOnly("appended");
-        assertThat(batch("large", 9, at -> "x".repeat(20_000))).hasSize(2);
+        assertThat(rpc.node.submitted()).hasSize(1);
+        assertThat(batch("large", 9, at -> "x".repeat(20_000))).hasSize(9);
+        assertThat(rpc.node.submitted()).hasSize(1 + 5);
 
-        assertThat(rpc.node.submitted()).hasSize(2);
         assertThat(rpc.result("log.read", "['small']").get("entries").findValuesAsText("id"))
                 .isEqualTo(IntStream.range(0, 256).mapToObj(Integer::toString).toList());
+    }
+
+    @Test
+    void theAnswerToALongBatchNamesTheTransactionOfEachEntry() {
+        String entries = IntStream.range(0, 600)
+                .mapToObj(at -> "{'id':'" + at + "','data':'x'}")
+                .collect(Collectors.joining(","));
+
+        AppendedBatch answer =
+                Json.parseAnswer(rpc.result("log.appendBatch", "['a',[" + entries + "]]"), AppendedBatch.class);
+
+        assertThat(answer.entries()).hasSize(600);
+        for (int at = 0; at < 600; at++) {
+            assertThat(answer.get(at).index()).contains(at + 1L);
+            assertThat(answer.get(at).txId())
+                    .isEqualTo(rpc.node.submitted().get(at / 256).id());
+        }
     }
 
     @Test
@@ -301,6 +321,19 @@ class LogMethodsTest extends HistoryFixture {
                 .withLedger();
 
         assertThat(batch("a", 5, at -> "x".repeat(1_000))).containsExactly("appended", "appended");
+    }
+
+    @Test
+    void aLaterTransactionThatFailsEndsTheBatchWithTheOutcomesBeforeIt(@TempDir Path directory) {
+        rpc.close();
+        ModuleSpec smallQuota = LogModuleV2.SCHEMA.spec(
+                LogModuleV2.SCHEMA.settings().toBuilder().setMaxBytes(70_000).build());
+        rpc = new RpcHarness(directory, RpcHarness.defaults(), new FakeNode().withModules(List.of(smallQuota)))
+                .withLedger();
+
+        // The last entry would fit into the quota, and must not overtake the third.
+        assertThat(batch("a", 4, at -> "x".repeat(at < 3 ? 30_000 : 1))).containsExactly("appended", "appended");
+        assertThat(rpc.result("log.get", "['a']").at("/log/newest").asInt()).isEqualTo(2);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.quorate.modules.proto.LogProto;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,7 +19,7 @@ public final class LogAnswers {
     public static final int MAX_PAGE = 1_000;
 
     /** The most entries in one call of {@code log.appendBatch}. */
-    public static final int MAX_BATCH = 256;
+    public static final int MAX_BATCH = 4_096;
 
     /** The longest time for which {@code log.read} waits, in milliseconds. */
     public static final int MAX_WAIT_MILLIS = 30_000;
@@ -109,6 +110,12 @@ public final class LogAnswers {
             @Doc("in a conflict, the index of the entry that has the id")
             Optional<Long> conflictIndex) {}
 
+    /** A transaction of {@code log.appendBatch} that another one has followed. */
+    public record EarlierTransaction(
+            @Doc("how many of the entries it has") int count,
+            @Doc("its block") Height height,
+            @Doc("its id") TransactionId txId) {}
+
     /** The outcome of {@code log.appendBatch}. */
     public record AppendedBatch(
             @Doc(LOG) String log,
@@ -116,24 +123,66 @@ public final class LogAnswers {
             @Doc("the member that has signed, and to which the ids belong")
             String member,
 
-            @Doc("the outcomes of the first entries, at least one; the call has sent none of the others")
+            @Doc("the outcomes of the first entries, at least one")
             List<BatchOutcome> entries,
 
-            @Doc(APPEND_HEIGHT) Height height,
-            @Doc(APPEND_TX) TransactionId txId,
-            @Doc(CREATED) Optional<Boolean> created) {
+            @Doc("the block of the last transaction, or in whose state the call was answered")
+            Height height,
+
+            @Doc("the last transaction; all zeros if the call has needed none")
+            TransactionId txId,
+
+            @Doc(CREATED) Optional<Boolean> created,
+
+            @Doc("the transactions before the last, in their order; absent if there are none")
+            Optional<List<EarlierTransaction>> earlier) {
+        /** Joins the outcomes of the entries, of which there is at least one. */
+        public static AppendedBatch of(String member, List<Appended> outcomes) {
+            List<EarlierTransaction> earlier = new ArrayList<>();
+            for (int at = 1, start = 0; at < outcomes.size(); at++) {
+                Appended before = outcomes.get(at - 1);
+                if (!before.txId().equals(outcomes.get(at).txId())) {
+                    earlier.add(new EarlierTransaction(at - start, before.height(), before.txId()));
+                    start = at;
+                }
+            }
+            Appended last = outcomes.get(outcomes.size() - 1);
+            return new AppendedBatch(
+                    last.log(),
+                    member,
+                    outcomes.stream()
+                            .map(each -> new BatchOutcome(each.outcome(), each.index(), each.conflictIndex()))
+                            .toList(),
+                    last.height(),
+                    last.txId(),
+                    outcomes.get(0).created(),
+                    earlier.isEmpty() ? Optional.empty() : Optional.of(earlier));
+        }
+
         /** The outcome of an entry, counted from 0, as if it had been appended alone. */
         public Appended get(int position) {
             BatchOutcome entry = entries.get(position);
+            EarlierTransaction transaction = transactionOf(position);
             return new Appended(
                     log,
                     entry.outcome(),
                     entry.index(),
                     entry.conflictIndex(),
                     Optional.empty(),
-                    height,
-                    txId,
+                    transaction.height(),
+                    transaction.txId(),
                     position == 0 ? created : Optional.empty());
+        }
+
+        private EarlierTransaction transactionOf(int position) {
+            long end = 0;
+            for (EarlierTransaction transaction : earlier.orElse(List.of())) {
+                end += transaction.count();
+                if (position < end) {
+                    return transaction;
+                }
+            }
+            return new EarlierTransaction(0, height, txId);
         }
     }
 

@@ -64,7 +64,7 @@ final class OrderedAppend {
         int bytes = 0;
         for (NewEntry entry : remaining) {
             bytes += log.length() + entry.id().length() + entry.data().length();
-            if (count == LogAnswers.MAX_BATCH || (count > 0 && bytes > BATCH_BYTES)) {
+            if (count == 256 || (count > 0 && bytes > BATCH_BYTES)) {
                 break;
             }
             count++;

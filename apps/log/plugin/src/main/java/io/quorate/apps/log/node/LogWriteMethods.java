@@ -7,7 +7,6 @@ import io.quorate.api.text.QuotedName;
 import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.LogAnswers.Appended;
 import io.quorate.apps.log.client.LogAnswers.AppendedBatch;
-import io.quorate.apps.log.client.LogAnswers.BatchOutcome;
 import io.quorate.apps.log.client.LogAnswers.Shared;
 import io.quorate.apps.log.client.LogAnswers.Trimmed;
 import io.quorate.chain.module.Names;
@@ -102,10 +101,10 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
             signed = true,
             scope = Scope.APPEND)
     @Doc(
-            "Appends entries in their order, in one transaction that this node signs. It takes the first entry, and as many"
-                    + " more as fit and would succeed, and none after a conflict that the node knows of. It sends no entry"
-                    + " that the log has already: it stops before one, or answers for those at the beginning without a transaction. Call it again with the"
-                    + " remaining ones. After any error, it is safe to repeat the call at a node of the same member.")
+            "Appends entries in their order, in transactions that this node signs and sends one after another. It stops before"
+                    + " an entry that would fail, after a conflict, and when half of the timeout has passed. It sends no entry that the log"
+                    + " has already: it stops before one, or answers for those at the beginning without a transaction. Call it again"
+                    + " with the remaining ones. After any error, it is safe to repeat the call at a node of the same member.")
     CompletableFuture<RpcAnswer<AppendedBatch>> appendBatch(
             @Doc(LogLookup.NAME) @Values(min = 1, max = LogNames.MAX_LENGTH) String log,
             @Doc("1 to " + LogAnswers.MAX_BATCH + " entries, each with an id, and either data or dataHex")
@@ -148,6 +147,7 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
                         call.caller(),
                         signer,
                         appends.subList(0, count),
+                        done -> !result(done).hasConflict(),
                         all -> batch(
                                 own,
                                 all.stream()
@@ -157,17 +157,7 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
     }
 
     private AppendedBatch batch(String member, List<Appended> outcomes) {
-        Appended first = outcomes.get(0);
-        return new AppendedBatch(
-                first.log(),
-                member,
-                outcomes.stream()
-                        .map(this::counted)
-                        .map(each -> new BatchOutcome(each.outcome(), each.index(), each.conflictIndex()))
-                        .toList(),
-                first.height(),
-                first.txId(),
-                first.created());
+        return AppendedBatch.of(member, outcomes.stream().map(this::counted).toList());
     }
 
     private static <T> CompletableFuture<RpcAnswer<T>> answered(T result) {

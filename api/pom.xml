@@ -49,6 +49,10 @@
         <filtering>true</filtering>
         <directory>src/main/resources</directory>
       </resource>
+      <resource>
+        <targetPath>io/quorate/api/genesis/chains</targetPath>
+        <directory>${project.basedir}/../config/chains</directory>
+      </resource>
     </resources>
     <plugins>
       <plugin>

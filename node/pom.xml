@@ -93,15 +93,6 @@
     </dependency>
   </dependencies>
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <targetPath>io/quorate/node/config/chains</targetPath>
-        <directory>${project.basedir}/../config/chains</directory>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <!-- The command line's tests use this module's test servers. -->

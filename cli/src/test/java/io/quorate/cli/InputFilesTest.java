@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.TokenFile;
 import java.io.IOException;
@@ -114,7 +115,7 @@ class InputFilesTest {
 
     @Test
     void aByteOrderMarkChangesNeitherAChainNorASettingNorASecret() throws IOException {
-        saveWithMark("genesis.json", new String(Chains.bytes("dev"), UTF_8), UTF_8);
+        saveWithMark("genesis.json", new String(DevelopmentChains.bytes("dev"), UTF_8), UTF_8);
         saveWithMark("node.toml", "chain = \"genesis.json\"\r\n", UTF_8);
         saveWithMark("seed", "ab".repeat(32) + "\r\n", UTF_8);
 

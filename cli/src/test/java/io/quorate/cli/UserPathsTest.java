@@ -2,7 +2,7 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.node.config.Chains;
+import io.quorate.api.genesis.DevelopmentChains;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +62,7 @@ class UserPathsTest {
 
     @Test
     void profilesKnowTheHomeDirectory() throws IOException {
-        Files.write(home.resolve("genesis.json"), Chains.bytes("dev"));
+        Files.write(home.resolve("genesis.json"), DevelopmentChains.bytes("dev"));
         Files.writeString(home.resolve("client.toml"), "[profiles.a]\nchain = '$HOME/genesis.json'");
 
         assertThat(run("verify missing --profile a", Map.of("QUORATE_CLIENT_CONFIG", "~/client.toml"))

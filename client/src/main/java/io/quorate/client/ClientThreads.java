@@ -1,10 +1,14 @@
 package io.quorate.client;
 
 import io.quorate.api.http.HttpRoute;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -21,7 +25,7 @@ import org.apache.hc.core5.reactor.IOReactorStatus;
 
 /**
  * The daemon threads that all clients of a process share: one for sockets, one for timeouts, and a few that look up
- * host names. Thread-safe.
+ * host names. They begin with the first request, and end once no endpoint is open and no request is pending. Thread-safe.
  */
 final class ClientThreads {
     private static final int LOOKUP_THREADS = 4;
@@ -29,11 +33,18 @@ final class ClientThreads {
     /** With the default size, a connection takes 100 KB of heap. */
     private static final int BUFFER_BYTES = 4_096;
 
-    static final ScheduledExecutorService TIMER = timer();
-    static final Executor LOOKUPS = lookups();
+    /** A lookup cannot be interrupted, so its thread may outlast this. */
+    private static final long STOP_MILLIS = 1_000;
 
-    private static Optional<DefaultConnectingIOReactor> reactor = Optional.empty();
+    // The class guards these three.
+    private static Optional<ClientThreads> running = Optional.empty();
+    private static int endpoints;
     private static int requests;
+
+    private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
+    private final ScheduledThreadPoolExecutor timer = startTimer();
+    private final ExecutorService lookups = startLookups();
+    private final DefaultConnectingIOReactor reactor = startReactor();
 
     static {
         try {
@@ -45,31 +56,87 @@ final class ClientThreads {
 
     private ClientThreads() {}
 
-    /** Returns the reactor, which runs at least until the matching call of {@link #endRequest}. */
-    static synchronized ConnectionInitiator beginRequest() {
-        if (reactor.isEmpty() || reactor.get().getStatus() != IOReactorStatus.ACTIVE) {
-            reactor = Optional.of(startReactor());
+    static synchronized void openEndpoint() {
+        endpoints++;
+    }
+
+    /** If this was the last user of the threads, waits until they have ended. */
+    static void closeEndpoint() {
+        Optional<ClientThreads> stopped;
+        synchronized (ClientThreads.class) {
+            stopped = --endpoints == 0 ? stopIfIdle() : Optional.empty();
+        }
+        stopped.ifPresent(ClientThreads::awaitEnd);
+    }
+
+    /** Returns threads that run at least until the matching call of {@link #endRequest}. */
+    static synchronized ClientThreads beginRequest() {
+        if (running.isEmpty() || running.get().reactor.getStatus() != IOReactorStatus.ACTIVE) {
+            running.ifPresent(ClientThreads::stop);
+            running = Optional.of(new ClientThreads());
         }
         requests++;
-        return reactor.orElseThrow();
+        return running.orElseThrow();
     }
 
     static synchronized void endRequest() {
-        requests--;
+        if (--requests == 0 && endpoints == 0) {
+            stopIfIdle();
+        }
+    }
+
+    /** Runs a task that does not block after a delay. */
+    static void after(Duration delay, Runnable task) {
+        var unused = beginRequest().schedule(delay, () -> {
+            endRequest();
+            task.run();
+        });
+    }
+
+    Future<?> schedule(Duration delay, Runnable task) {
+        return timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    ConnectionInitiator reactor() {
+        return reactor;
+    }
+
+    Executor lookups() {
+        return lookups;
     }
 
     /**
      * At its exit, Java waits 0.3 s for a thread that is in a selector. Other shutdown hooks may still make calls, so
-     * a reactor that is in use stays, and a later request starts a new one.
+     * threads that are in use stay, and a later request starts new ones.
      */
-    private static synchronized void stopIfIdle() {
-        if (requests == 0) {
-            reactor.ifPresent(DefaultConnectingIOReactor::initiateShutdown);
-            reactor = Optional.empty();
+    private static synchronized Optional<ClientThreads> stopIfIdle() {
+        if (requests > 0) {
+            return Optional.empty();
+        }
+        Optional<ClientThreads> stopped = running;
+        running = Optional.empty();
+        stopped.ifPresent(ClientThreads::stop);
+        return stopped;
+    }
+
+    /** The timer still runs what it has, so that pending requests end. */
+    private void stop() {
+        reactor.initiateShutdown();
+        timer.shutdown();
+        lookups.shutdown();
+    }
+
+    private void awaitEnd() {
+        try {
+            for (Thread thread : threads) {
+                thread.join(STOP_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    private static DefaultConnectingIOReactor startReactor() {
+    private DefaultConnectingIOReactor startReactor() {
         ClientHttp1StreamDuplexerFactory http = new ClientHttp1StreamDuplexerFactory(
                 HttpProcessorBuilder.create().build(),
                 Http1Config.copy(HttpRoute.LIMITS).setBufferSize(BUFFER_BYTES).build(),
@@ -90,14 +157,14 @@ final class ClientThreads {
         return started;
     }
 
-    private static ScheduledExecutorService timer() {
-        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, daemons("quorate-client-timer"));
-        timer.setRemoveOnCancelPolicy(true);
-        return timer;
+    private ScheduledThreadPoolExecutor startTimer() {
+        ScheduledThreadPoolExecutor started = new ScheduledThreadPoolExecutor(1, daemons("quorate-client-timer"));
+        started.setRemoveOnCancelPolicy(true);
+        return started;
     }
 
     /** The queue holds at most one task of each endpoint. */
-    private static Executor lookups() {
+    private ExecutorService startLookups() {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 LOOKUP_THREADS,
                 LOOKUP_THREADS,
@@ -109,10 +176,12 @@ final class ClientThreads {
         return pool;
     }
 
-    private static ThreadFactory daemons(String name) {
+    private ThreadFactory daemons(String name) {
         return task -> {
             Thread thread = new Thread(task, name);
             thread.setDaemon(true);
+            threads.removeIf(earlier -> earlier.getState() == Thread.State.TERMINATED);
+            threads.add(thread);
             return thread;
         };
     }

@@ -229,8 +229,7 @@ final class FailoverCall {
         CompletableFuture<Boolean> pause = new CompletableFuture<>();
         var unused = pause.thenRunAsync(() -> tryNodes(nodes.iterator()), executor)
                 .handle((done, failure) -> failure != null && outcome.completeExceptionally(failure));
-        var unusedToo =
-                ClientThreads.TIMER.schedule(() -> pause.complete(true), LAG_PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        ClientThreads.after(Duration.ofMillis(LAG_PAUSE_MILLIS), () -> pause.complete(true));
     }
 
     /** Ends a call to which no node has given a complete answer. */
@@ -327,6 +326,7 @@ final class FailoverCall {
         }
 
         private void failed(Exception failure) {
+            session.failedAt(node, failure);
             if (!(failure instanceof RpcErrorException error)) {
                 unanswered((IOException) failure);
             } else if (error.code() == RpcErrorException.STALE
@@ -386,7 +386,9 @@ final class FailoverCall {
 
         private void unanswered(IOException e) {
             boolean received = sent && mayHaveArrived(e);
-            if (e instanceof HistoryChangedException || (received && !isRepeatable())) {
+            if (e instanceof HistoryChangedException
+                    || e instanceof ClosedConnectionException
+                    || (received && !isRepeatable())) {
                 fail(e);
             } else {
                 skip(e, received);

@@ -52,9 +52,9 @@ final class HttpDialer {
      * Opens a connection. It has no timeout, but cancelling the future closes the socket. It fails with a {@link ConnectException}, an
      * {@link HttpConnectTimeoutException} or an {@link AccessException}.
      */
-    CompletableFuture<IOSession> open(ConnectionInitiator reactor) {
+    CompletableFuture<IOSession> open(ClientThreads threads) {
         Dial dial = new Dial();
-        dial.after(lookUp(), destination -> dial.connect(reactor, destination), failure -> failure);
+        dial.after(lookUp(threads), destination -> dial.connect(threads.reactor(), destination), failure -> failure);
         return dial.opened;
     }
 
@@ -65,9 +65,9 @@ final class HttpDialer {
     }
 
     /** Concurrent connections share a lookup, so that a name whose server is silent occupies only one thread. */
-    private synchronized CompletableFuture<Destination> lookUp() {
+    private synchronized CompletableFuture<Destination> lookUp(ClientThreads threads) {
         if (lookup.isEmpty() || lookup.get().isDone()) {
-            lookup = Optional.of(CompletableFuture.supplyAsync(this::destination, ClientThreads.LOOKUPS));
+            lookup = Optional.of(CompletableFuture.supplyAsync(this::destination, threads.lookups()));
         }
         return lookup.orElseThrow();
     }
@@ -105,6 +105,14 @@ final class HttpDialer {
         return new ConnectException("connection lost during the TLS handshake" + through).initCause(failure);
     }
 
+    private IOException connectFailure(IOException cause) {
+        if (route.proxy().isPresent() || cause instanceof SocketTimeoutException) {
+            return route.connectFailure(cause);
+        }
+        return (IOException)
+                new ConnectException("cannot connect to " + node + ": " + cause.getMessage()).initCause(cause);
+    }
+
     private static Throwable reported(Throwable failure) {
         if (failure instanceof ProxyException proxy && proxy.isPermanent()) {
             return AccessException.ofProxy(proxy);
@@ -130,13 +138,13 @@ final class HttpDialer {
                 return;
             }
             if (to.address().isUnresolved()) {
-                throw route.connectFailure(new UnknownHostException(to.address().getHostString()));
+                throw connectFailure(new UnknownHostException("unknown host name"));
             }
             CompletableFuture<IOSession> connected = new CompletableFuture<>();
             after(
                     connected,
                     connection -> prepare(connection, to),
-                    failure -> failure instanceof IOException io ? route.connectFailure(io) : failure);
+                    failure -> failure instanceof IOException io ? connectFailure(io) : failure);
             Future<IOSession> connecting = reactor.connect(
                     to.server(), to.address(), null, Timeout.DISABLED, null, new Completing<>(connected));
             unlessOpened(() -> connecting.cancel(true));

@@ -14,16 +14,17 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ConnectionClosedException;
-import org.apache.hc.core5.reactor.ConnectionInitiator;
 import org.apache.hc.core5.reactor.IOSession;
 import org.apache.hc.core5.util.Timeout;
 
@@ -49,6 +50,9 @@ final class HttpEndpoint {
     /** The connection that was used last comes first, so that those which the load does not need time out. */
     private final BlockingDeque<IOSession> idle = new LinkedBlockingDeque<>(MAX_IDLE);
 
+    private final Set<Post> pending = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean closed = new AtomicBoolean();
+
     @SuppressWarnings("ArrayRecordComponent") // one caller reads it, and a copy may be megabytes
     record Response(int status, byte[] body) {}
 
@@ -64,6 +68,7 @@ final class HttpEndpoint {
         this.node = node;
         this.maxBytes = maxBytes;
         this.dialer = new HttpDialer(node, route, through());
+        ClientThreads.openEndpoint();
     }
 
     URI url() {
@@ -90,6 +95,9 @@ final class HttpEndpoint {
      * @param executor asks for the token if the request has had to wait for a connection
      */
     CompletableFuture<Response> post(byte[] json, String query, Duration limit, Executor executor) {
+        if (closed.get()) {
+            return CompletableFuture.failedFuture(new ClosedConnectionException());
+        }
         if (limit.isZero()) {
             return CompletableFuture.failedFuture(new HttpConnectTimeoutException("deadline exceeded"));
         }
@@ -100,6 +108,24 @@ final class HttpEndpoint {
         connection.setSocketTimeout(IDLE_TIMEOUT);
         while (!idle.offerFirst(connection)) {
             Optional.ofNullable(idle.pollLast()).ifPresent(HttpDialer::close);
+        }
+        if (closed.get()) {
+            closeIdle();
+        }
+    }
+
+    /** Closes all connections. Pending and later requests fail with a {@link ClosedConnectionException}. */
+    void close() {
+        if (closed.compareAndSet(false, true)) {
+            pending.forEach(Post::abort);
+            closeIdle();
+            ClientThreads.closeEndpoint();
+        }
+    }
+
+    private void closeIdle() {
+        for (IOSession connection = idle.pollFirst(); connection != null; connection = idle.pollFirst()) {
+            HttpDialer.close(connection);
         }
     }
 
@@ -123,7 +149,7 @@ final class HttpEndpoint {
         private final Duration limit;
         private final long began = System.nanoTime();
         private final Executor executor;
-        private final ConnectionInitiator reactor = ClientThreads.beginRequest();
+        private final ClientThreads threads = ClientThreads.beginRequest();
         private final CompletableFuture<Response> outcome = new CompletableFuture<>();
         private Optional<RoundTrip> trip = Optional.empty();
         private boolean expired;
@@ -137,11 +163,13 @@ final class HttpEndpoint {
         }
 
         CompletableFuture<Response> start() {
-            Future<?> timer = ClientThreads.TIMER.schedule(this::expire, limit.toNanos(), TimeUnit.NANOSECONDS);
+            Future<?> timer = threads.schedule(limit, this::expire);
+            pending.add(this);
             // A second future, so that the request has ended before the caller continues, and perhaps exits.
             CompletableFuture<Response> result = new CompletableFuture<>();
             var unused = outcome.whenComplete((response, failure) -> {
                 timer.cancel(false);
+                pending.remove(this);
                 ClientThreads.endRequest();
                 if (failure == null) {
                     reusable.ifPresent(HttpEndpoint.this::release);
@@ -151,6 +179,10 @@ final class HttpEndpoint {
                 }
             });
             unused = result.whenComplete((response, failure) -> outcome.cancel(false));
+            if (closed.get()) {
+                abort();
+                return result;
+            }
             IOSession connection = idle.pollFirst();
             while (connection != null && !connection.isOpen()) {
                 connection = idle.pollFirst();
@@ -164,7 +196,7 @@ final class HttpEndpoint {
         }
 
         private void connect() {
-            CompletableFuture<IOSession> opening = dialer.open(reactor);
+            CompletableFuture<IOSession> opening = dialer.open(threads);
             onFailure(() -> opening.cancel(false));
             var unused = opening.whenComplete((connection, failure) -> {
                 if (failure != null) {
@@ -227,6 +259,10 @@ final class HttpEndpoint {
         private synchronized boolean begin(RoundTrip next) {
             trip = Optional.of(next);
             return !expired && !outcome.isDone();
+        }
+
+        void abort() {
+            outcome.completeExceptionally(new ClosedConnectionException());
         }
 
         private void expire() {

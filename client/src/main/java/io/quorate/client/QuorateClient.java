@@ -48,7 +48,7 @@ import java.util.stream.Stream;
  * is in client.md. Every method throws {@link RpcErrorException} if the node answers with an error, and
  * {@link IOException} if there is no answer in time or the answer is malformed.
  */
-public record QuorateClient(RpcConnection connection) {
+public record QuorateClient(RpcConnection connection) implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     /**
@@ -72,6 +72,12 @@ public record QuorateClient(RpcConnection connection) {
     /** A view of this client whose reads have another consistency. */
     public QuorateClient with(Consistency level) {
         return new QuorateClient(connection.with(level));
+    }
+
+    /** Closes the {@linkplain RpcConnection#close connection}, which the views of this client share. */
+    @Override
+    public void close() {
+        connection.close();
     }
 
     /** Reads a key of the key-value store, and trusts the node. {@link VerifyingReader#get} does not. */

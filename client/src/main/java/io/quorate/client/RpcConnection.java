@@ -24,12 +24,14 @@ import java.util.function.Supplier;
  * over to the next if one is unreachable, stale or overloaded, unless this could apply a change twice. One timeout
  * covers all attempts. See docs/concepts/consistency.md.
  */
-public final class RpcConnection {
+public final class RpcConnection implements AutoCloseable {
     /** Maximum length of a response, in bytes: the longest result that a node sends, with its envelope. */
     public static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024 + 64 * 1024;
 
     /** Longer timeouts are capped at this one, so that nanoseconds do not overflow. */
     private static final Duration MAX_TIMEOUT = Duration.ofDays(36_500);
+
+    private static final int MAX_PORT = 65_535;
 
     private final Session session;
     private final Duration timeout;
@@ -219,6 +221,10 @@ public final class RpcConnection {
         }
         try {
             URI uri = new URI(url);
+            if (uri.getPort() == 0 || uri.getPort() > MAX_PORT) {
+                throw new IllegalArgumentException(
+                        "invalid node URL \"" + redacted(url) + "\": a port is from 1 to " + MAX_PORT);
+            }
             if (uri.getHost() != null && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
                 return uri.getPath().isEmpty() ? uri.resolve("/") : uri;
             }
@@ -226,7 +232,8 @@ public final class RpcConnection {
             throw new IllegalArgumentException("invalid node URL \"" + redacted(url) + "\": "
                     + e.getReason()); // the cause would repeat the whole URL
         }
-        throw new IllegalArgumentException("invalid node URL \"" + redacted(url) + "\"");
+        throw new IllegalArgumentException(
+                "invalid node URL \"" + redacted(url) + "\": write it as http://HOST:PORT or https://HOST:PORT");
     }
 
     /** The URL of the node that calls go to. */
@@ -237,6 +244,20 @@ public final class RpcConnection {
     /** The URLs of all nodes. */
     public List<URI> urls() {
         return session.urls();
+    }
+
+    /** The node at which a call of this connection has had this failure, or one of its suppressed ones. */
+    public Optional<URI> nodeOf(Exception failure) {
+        return session.nodeOf(failure);
+    }
+
+    /**
+     * Closes the sockets of this connection and of its views. Pending and later calls fail with a {@link ClosedConnectionException}.
+     * The threads that all connections of a process share end with the last of them.
+     */
+    @Override
+    public void close() {
+        session.close();
     }
 
     /** Names, for a message, the outgoing proxies through which nodes are called. */
@@ -253,7 +274,12 @@ public final class RpcConnection {
 
     /** Whether a method makes the node sign a transaction, and may have done so although its call has failed like this. */
     public static boolean mayHaveSigned(String method, Exception failure) {
-        if (FailoverCall.kindOf(method) != MethodKind.SIGNED_WRITE || failure instanceof HistoryChangedException) {
+        return FailoverCall.kindOf(method) == MethodKind.SIGNED_WRITE && mayHaveRun(failure);
+    }
+
+    /** Whether a write may have taken effect, or still may, although its call has failed like this. */
+    public static boolean mayHaveRun(Exception failure) {
+        if (failure instanceof HistoryChangedException) {
             return false;
         }
         return failure instanceof IOException unanswered

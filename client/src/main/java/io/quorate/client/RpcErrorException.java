@@ -79,7 +79,7 @@ public final class RpcErrorException extends Exception {
     }
 
     /** Whether the call may succeed on another node. A connection with several nodes has then tried the others already. */
-    boolean isNodeSpecific() {
+    public boolean isNodeSpecific() {
         return switch (code) {
             case STALE, CHAIN_MISMATCH, OVERLOADED, NO_INSTANCE_KEY, STORAGE_FAILED, INTERNAL_ERROR -> true;
             case TRANSACTION_REFUSED ->

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,6 +23,7 @@ final class Session {
     private final List<HttpEndpoint> endpoints;
     private final Map<HttpEndpoint, Long> lastFinalized = new ConcurrentHashMap<>();
     private final Map<HttpEndpoint, String> members = new ConcurrentHashMap<>();
+    private final Map<Exception, URI> origins = Collections.synchronizedMap(new WeakHashMap<>());
     private final LongSupplier nanos;
     private final AtomicInteger preferred = new AtomicInteger();
     private final AtomicLong required = new AtomicLong();
@@ -59,6 +61,18 @@ final class Session {
                 .flatMap(node -> node.proxy().stream())
                 .distinct()
                 .toList();
+    }
+
+    void close() {
+        endpoints.forEach(HttpEndpoint::close);
+    }
+
+    void failedAt(HttpEndpoint node, Exception failure) {
+        origins.put(failure, node.url());
+    }
+
+    Optional<URI> nodeOf(Exception failure) {
+        return Optional.ofNullable(origins.get(failure));
     }
 
     /** Notes that a node has sent a result or an error. */

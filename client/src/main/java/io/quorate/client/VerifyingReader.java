@@ -110,16 +110,25 @@ public final class VerifyingReader {
         return proven;
     }
 
-    private Outcome.Proven proveFrom(About about, Height lowest)
-            throws RpcErrorException, IOException, InterruptedException {
-        Instant began = Instant.now();
+    /** Proves the outcome of a transaction, in a block of any age. */
+    public Outcome.Proven proveTransaction(About about) throws RpcErrorException, IOException, InterruptedException {
+        return client.atAnyNode(() -> verified(about), error -> false);
+    }
+
+    private Outcome.Proven verified(About about) throws RpcErrorException, IOException, InterruptedException {
         Outcome outcome = verifier.verify(client.receipt(about, trusted.map(TrustedBlock::height)), trusted);
         if (outcome instanceof Outcome.Unproven refused) {
             throw new UnprovenException("the node's receipt failed verification at check "
                     + refused.check().id() + ": " + refused.reason()
                     + "; check the genesis and any trusted block, or try another node");
         }
-        Outcome.Proven proven = (Outcome.Proven) outcome;
+        return (Outcome.Proven) outcome;
+    }
+
+    private Outcome.Proven proveFrom(About about, Height lowest)
+            throws RpcErrorException, IOException, InterruptedException {
+        Instant began = Instant.now();
+        Outcome.Proven proven = verified(about);
         Height height = proven.under().height();
         if (lowest.isAfter(height)) {
             throw new UnprovenException("the node's receipt is of block " + height

@@ -107,7 +107,7 @@ class ArchitectureTest {
     @Test
     void noSourceOfThePlatformNamesAClassOfAnApplication() {
         Pattern name = Pattern.compile("io\\.quorate(\\.[a-z0-9]+)+\\.[A-Z]\\w*");
-        for (Path file : SourceTree.files("(?!apps/|tests/|examples/).*/src/main/.*\\.java")) {
+        for (Path file : SourceTree.files("(?!apps/|sdk/|tests/|examples/).*/src/main/.*\\.java")) {
             assertThat(name.matcher(SourceTree.read(file)).results().map(MatchResult::group))
                     .as(file.toString())
                     .noneMatch(APPLICATIONS::containsKey);
@@ -133,7 +133,7 @@ class ArchitectureTest {
     void noCodeDecidesByFilesExistsWhetherDataIsThere() {
         // These look at sockets and at /proc, guess what an argument means, or clean up.
         String harmless =
-                "AbciSockets|ApplicationAddress|Daemon|Directories|FileChecks|KeyChoice|PrivateFile|PublicKeys|TokenSource";
+                "AbciSockets|ApplicationAddress|Credentials|Daemon|Directories|FileChecks|KeyChoice|PrivateFile|PublicKeys|TokenSource";
         assertThat(SourceTree.files("(?!tests/|examples/).*/src/main/.*/(?!(" + harmless + ")\\.)\\w+\\.java"))
                 .isNotEmpty()
                 .filteredOn(file -> Pattern.compile("Files(\\.|::)(exists|notExists)\\b")

@@ -1,5 +1,6 @@
 package io.quorate.cli.devnet;
 
+import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.cli.genesis.DevelopmentMembers;
 import io.quorate.cli.genesis.NodeKeySet;
 import io.quorate.cli.options.BasePathOption;
@@ -180,7 +181,7 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
 
     /** A built-in chain if one has this scheme and this number of validators, otherwise a new genesis file. */
     private String chain(List<Identity> identities) {
-        for (String name : Chains.NAMES) {
+        for (String name : DevelopmentChains.NAMES) {
             Genesis known = Chains.load(name);
             if (modules.isDefault()
                     && known.scheme().equals(votes.id())

@@ -1,5 +1,6 @@
 package io.quorate.cli.profiles;
 
+import io.quorate.client.Profiles;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.Optional;
  */
 record ChosenProfile(String description, ClientSettings settings, boolean isDefault) {
     static final String OPTION = "--profile";
-    static final String VARIABLE = "QUORATE_PROFILE";
+    static final String VARIABLE = Profiles.NAME_VARIABLE;
 
     /**
      * The profile that the option names, or else the variable, or else the file as its default.

@@ -1,6 +1,6 @@
 package io.quorate.cli.profiles;
 
-import io.quorate.node.config.Chains;
+import io.quorate.api.genesis.DevelopmentChains;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -103,7 +103,7 @@ public class ClientSetting implements Comparable<ClientSetting> {
     boolean isPath(String value) {
         return switch (kind) {
             case URLS, PIN, INSTANCE -> false;
-            case GENESIS -> !Chains.NAMES.contains(value);
+            case GENESIS -> !DevelopmentChains.NAMES.contains(value);
             case TOKEN, AUTHORITY, KEY -> true;
         };
     }

@@ -1,12 +1,10 @@
 package io.quorate.cli.profiles;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.quorate.api.text.Nearest;
-import io.quorate.api.text.Syntax;
-import io.quorate.crypto.file.TextFile;
+import io.quorate.client.Profiles;
 import io.quorate.crypto.keystore.PrivateFile;
 import io.quorate.node.config.UserPath;
 import io.quorate.node.errors.FileErrors;
@@ -25,14 +23,10 @@ import java.util.TreeMap;
  * {@link #save}.
  */
 final class ProfileFile {
-    static final String VARIABLE = ClientSetting.VARIABLE_PREFIX + "CONFIG";
+    static final String VARIABLE = Profiles.FILE_VARIABLE;
 
     /** In place of a profile's name, this selects no profile. */
     static final String NO_PROFILE = "none";
-
-    private static final String DEFAULT = "default";
-    private static final String PROFILES = "profiles";
-    private static final int MAX_BYTES = 1024 * 1024;
 
     private final Path path;
     private final Map<String, String> environment;
@@ -49,21 +43,9 @@ final class ProfileFile {
         this.known = known;
     }
 
-    /**
-     * Where the file is or would be. Depends on these variables alone, so that a test never finds its developer's file.
-     */
     static Optional<Path> locate(Map<String, String> environment) {
-        String named = environment.getOrDefault(VARIABLE, "");
-        if (!named.isEmpty()) {
-            return Optional.of(UserPath.of(named, Path.of(""), environment).toAbsolutePath());
-        }
-        return directory(environment, "XDG_CONFIG_HOME")
-                .or(() -> directory(environment, "HOME").map(home -> home.resolve(".config")))
-                .map(config -> config.resolve("quorate").resolve("client.toml"));
-    }
-
-    private static Optional<Path> directory(Map<String, String> environment, String variable) {
-        return Optional.ofNullable(environment.get(variable)).map(Path::of).filter(Path::isAbsolute);
+        return OperatorException.check(
+                "", () -> FileErrors.explain("cannot reach " + VARIABLE, () -> Profiles.locate(environment)));
     }
 
     /**
@@ -82,62 +64,28 @@ final class ProfileFile {
     }
 
     private void parse() {
-        for (Map.Entry<String, JsonNode> entry : tree().properties()) {
-            JsonNode value = entry.getValue();
-            switch (entry.getKey()) {
-                case DEFAULT -> defaultName = Optional.of(text(path + ": " + DEFAULT, value));
-                case PROFILES -> {
-                    if (!value.isObject() || !value.valueStream().allMatch(JsonNode::isObject)) {
-                        throw OperatorException.usage(path + ": write each profile as a section [profiles.NAME]");
-                    }
-                    value.properties().forEach(profile -> parseProfile(profile.getKey(), profile.getValue()));
-                }
-                default ->
-                    throw OperatorException.usage(path + ": unknown key \"" + Nearest.shortened(entry.getKey())
-                            + "\"; the file has the key default, and sections [profiles.NAME]");
-            }
-        }
-    }
-
-    private JsonNode tree() {
+        Profiles written;
         try {
-            return new TomlMapper().readTree(TextFile.read(path, MAX_BYTES));
-        } catch (JsonProcessingException e) {
-            throw OperatorException.usage(path + " is not valid TOML: " + Syntax.problem(e));
+            written = Profiles.read(path);
+        } catch (IllegalArgumentException e) {
+            throw OperatorException.usage(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             throw OperatorException.usage("cannot read " + path + ": " + FileErrors.reason(e));
         }
+        defaultName = written.defaultName();
+        written.byName().forEach(this::parseProfile);
     }
 
-    private void parseProfile(String name, JsonNode section) {
+    private void parseProfile(String name, Map<String, String> section) {
         ClientSettings settings = ClientSettings.NONE;
-        for (Map.Entry<String, JsonNode> entry : section.properties()) {
+        for (Map.Entry<String, String> entry : section.entrySet()) {
             String key = entry.getKey();
             ClientSetting setting = ClientSetting.byKey(known, key)
                     .orElseThrow(() -> OperatorException.usage(describe(name) + ": unknown key \""
                             + Nearest.shortened(key) + "\"; " + Nearest.hint(key, ClientSetting.keys(known))));
-            JsonNode value = entry.getValue();
-            List<JsonNode> items = setting.equals(ClientSetting.RPC) && value.isArray() && !value.isEmpty()
-                    ? value.valueStream().toList()
-                    : List.of(value);
-            List<String> texts = items.stream()
-                    .map(item -> text(describe(name) + ": " + key, item))
-                    .toList();
-            settings = settings.with(setting, String.join(",", texts));
+            settings = settings.with(setting, entry.getValue());
         }
         put(name, settings);
-    }
-
-    private static String text(String origin, JsonNode value) {
-        if (!value.isTextual() || !isValid(value.asText())) {
-            throw OperatorException.usage(origin + " must be one line of text in quotes, and not empty");
-        }
-        return value.asText();
-    }
-
-    /** Whether a text can be the value of a setting. */
-    static boolean isValid(String value) {
-        return !value.isBlank() && value.chars().noneMatch(Character::isISOControl);
     }
 
     Path path() {
@@ -154,7 +102,7 @@ final class ProfileFile {
 
     /** A profile's name in messages. */
     String describe(String name) {
-        return "profile \"" + Nearest.shortened(name) + "\" in " + path;
+        return Profiles.describe(name, path);
     }
 
     /** A profile's values as they are written. */
@@ -218,7 +166,7 @@ final class ProfileFile {
         TomlMapper mapper = new TomlMapper();
         StringBuilder text = new StringBuilder("# quorate profile rewrites this file, and does not keep comments.\n");
         if (defaultName.isPresent()) {
-            text.append(mapper.writeValueAsString(Map.of(DEFAULT, defaultName.get())));
+            text.append(mapper.writeValueAsString(Map.of(Profiles.DEFAULT, defaultName.get())));
         }
         for (Map.Entry<String, ClientSettings> profile : profiles.entrySet()) {
             ObjectNode section = mapper.createObjectNode();
@@ -229,7 +177,9 @@ final class ProfileFile {
                     section.put(setting.key(), value);
                 }
             });
-            text.append("\n[" + PROFILES + ".").append(profile.getKey()).append("]\n");
+            text.append("\n[" + Profiles.PROFILES + ".")
+                    .append(profile.getKey())
+                    .append("]\n");
             if (!section.isEmpty()) {
                 text.append(mapper.writeValueAsString(section));
             }

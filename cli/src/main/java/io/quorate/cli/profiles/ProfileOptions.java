@@ -2,6 +2,7 @@ package io.quorate.cli.profiles;
 
 import io.quorate.api.text.Nearest;
 import io.quorate.cli.rpc.Credentials;
+import io.quorate.client.Profiles;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.UserPath;
 import io.quorate.node.errors.OperatorException;
@@ -67,7 +68,7 @@ final class ProfileOptions {
 
     /** Paths become absolute, because the profile is used in other directories. */
     private static String stored(ClientSetting setting, String value) {
-        if (!ProfileFile.isValid(value)) {
+        if (!Profiles.isValid(value)) {
             throw OperatorException.usage(setting.option() + " must be one line of text; to remove the setting, use"
                     + " --unset " + setting.key());
         }

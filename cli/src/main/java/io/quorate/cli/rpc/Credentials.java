@@ -1,11 +1,13 @@
 package io.quorate.cli.rpc;
 
+import io.quorate.api.settings.TokenSource;
 import io.quorate.client.Authorities;
 import io.quorate.client.RpcConnection;
 import io.quorate.node.config.TokenFile;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +40,16 @@ public final class Credentials {
      */
     public static Credentials of(Optional<Path> tokenFile, Optional<Path> caFile, Map<String, String> environment) {
         return new Credentials(
-                tokenFile.<Supplier<Optional<String>>>map(TokenSource::of).or(() -> fromVariable(environment)),
+                tokenFile.map(Credentials::fromFile).or(() -> fromVariable(environment)),
                 caFile.map(
                         file -> FileErrors.explain("cannot read --rpc-ca-file " + file, () -> Authorities.read(file))));
+    }
+
+    private static Supplier<Optional<String>> fromFile(Path file) {
+        if (TokenSource.isToken(file)) {
+            throw OperatorException.usage("--rpc-token-file takes the path of a file, not the token itself");
+        }
+        return new TokenSource(file, Optional.of(TokenFile.read(file)));
     }
 
     private static Optional<Supplier<Optional<String>>> fromVariable(Map<String, String> environment) {
@@ -108,7 +117,7 @@ public final class Credentials {
     private static Supplier<Optional<String>> operatorToken(URI url) {
         return TokenFile.ofPort(url.getPort())
                 .filter(file -> isLoopback(url))
-                .<Supplier<Optional<String>>>map(TokenSource::ifPresent)
+                .map(file -> Files.exists(file) ? fromFile(file) : new TokenSource(file, Optional.empty()))
                 .orElse(Optional::empty);
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.node.config;
 
-import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.api.module.LoadedChain;
 import io.quorate.api.module.ModuleJar;
 import io.quorate.api.text.Nearest;
@@ -18,14 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 
-/** The built-in chains, all for development. Their genesis files are in {@code config/chains}. */
+/** Loads a chain that the operator names: one of the {@link DevelopmentChains}, or a genesis file. */
 public final class Chains {
-    /**
-     * {@code dev} has the validator alice; {@code local} alice, bob and charlie; {@code local4} also dave. {@code
-     * local4-pq} is the same with signatures that a quantum computer cannot forge.
-     */
-    public static final List<String> NAMES = List.of("dev", "local", "local4", "local4-pq");
-
     private Chains() {}
 
     /**
@@ -34,12 +28,12 @@ public final class Chains {
      * @throws OperatorException if there is no such chain or file, or with all errors in the file
      */
     public static Genesis load(String nameOrFile) {
-        if (NAMES.contains(nameOrFile)) {
-            return GenesisFile.parse(bytes(nameOrFile), "chain " + nameOrFile);
+        if (DevelopmentChains.NAMES.contains(nameOrFile)) {
+            return GenesisFile.parse(DevelopmentChains.bytes(nameOrFile), "chain " + nameOrFile);
         }
         if (!isFile(nameOrFile)) {
-            throw OperatorException.usage("there is no chain \"" + nameOrFile + "\"; " + Nearest.hint(nameOrFile, NAMES)
-                    + " (or give the path of a genesis file)");
+            throw OperatorException.usage("there is no chain \"" + nameOrFile + "\"; "
+                    + Nearest.hint(nameOrFile, DevelopmentChains.NAMES) + " (or give the path of a genesis file)");
         }
         return GenesisFile.read(UserPath.of(nameOrFile));
     }
@@ -54,7 +48,7 @@ public final class Chains {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return NAMES.stream()
+        return DevelopmentChains.NAMES.stream()
                 .filter(name -> ids.getProperty(name, id.toString()).equals(id.toString()))
                 .map(Chains::load)
                 .filter(genesis -> genesis.chain().equals(id))
@@ -95,17 +89,5 @@ public final class Chains {
         return SignatureSchemes.byId(genesis.scheme())
                 .orElseThrow(() -> OperatorException.failure("chain " + genesis.name() + " uses signature scheme "
                         + genesis.scheme() + ", which this version does not know: install a newer one"));
-    }
-
-    /** The genesis file of a built-in chain. In a program with other applications, it has other modules. */
-    public static byte[] bytes(String name) {
-        try (InputStream in = Chains.class.getResourceAsStream("chains/" + name + ".json")) {
-            if (in == null) {
-                throw new IllegalStateException("the built-in chain " + name + " is missing from the jar");
-            }
-            return GenesisFormat.withBuiltInModules(in.readAllBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

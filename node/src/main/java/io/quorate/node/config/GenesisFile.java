@@ -1,5 +1,6 @@
 package io.quorate.node.config;
 
+import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.api.genesis.GenesisException;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.node.errors.FileErrors;
@@ -28,7 +29,7 @@ public final class GenesisFile {
         } catch (NoSuchFileException e) {
             throw OperatorException.failure("there is no genesis file " + file
                     + ": get it from a member of the network, correct the path, or name a development chain: "
-                    + String.join(", ", Chains.NAMES));
+                    + String.join(", ", DevelopmentChains.NAMES));
         } catch (IOException e) {
             throw OperatorException.failure("cannot read genesis file " + file + ": " + FileErrors.reason(e));
         }

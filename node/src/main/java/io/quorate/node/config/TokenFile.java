@@ -1,5 +1,6 @@
 package io.quorate.node.config;
 
+import io.quorate.api.settings.TokenSource;
 import io.quorate.crypto.keystore.PrivateFile;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
@@ -12,8 +13,6 @@ import java.util.Optional;
 
 /** A bearer token in the first line of a file that only its owner may read (rpc-access.md, Tokens). */
 public final class TokenFile {
-    private static final int MAX_BYTES = 4_096;
-    private static final int MIN_CHARACTERS = 16;
     private static final int RANDOM_BYTES = 32;
 
     private TokenFile() {}
@@ -25,17 +24,11 @@ public final class TokenFile {
      *     token
      */
     public static String read(Path file) {
-        byte[] content = FileErrors.explain("cannot read token file " + file, () -> PrivateFile.read(file, MAX_BYTES));
-        String token = new String(content, StandardCharsets.US_ASCII)
-                .lines()
-                .findFirst()
-                .orElse("")
-                .strip();
-        if (token.length() < MIN_CHARACTERS || !token.matches("[\\x21-\\x7e]+")) {
-            throw OperatorException.failure("token file " + file + " has no token in its first line: " + MIN_CHARACTERS
-                    + " or more printable characters, no spaces");
+        try {
+            return FileErrors.explain("cannot read token file " + file, () -> TokenSource.read(file));
+        } catch (IllegalArgumentException e) {
+            throw OperatorException.failure(String.valueOf(e.getMessage()));
         }
-        return token;
     }
 
     public static String random() {

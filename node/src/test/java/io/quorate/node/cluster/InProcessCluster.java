@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
+import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.api.json.Json;
 import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.governance.Proposals;
@@ -134,8 +135,8 @@ public final class InProcessCluster implements AutoCloseable {
          */
         public Builder developmentChain(String nameOrFile) throws IOException {
             developmentChain = Optional.of(
-                    Chains.NAMES.contains(nameOrFile)
-                            ? Chains.bytes(nameOrFile)
+                    DevelopmentChains.NAMES.contains(nameOrFile)
+                            ? DevelopmentChains.bytes(nameOrFile)
                             : Files.readAllBytes(Path.of(nameOrFile)));
             Chains.load(nameOrFile).members().forEach(founder -> started.add(founder.name()));
             return this;

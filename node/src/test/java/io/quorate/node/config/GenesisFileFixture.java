@@ -2,6 +2,7 @@ package io.quorate.node.config;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.errors.OperatorException;
@@ -14,7 +15,7 @@ public abstract class GenesisFileFixture {
 
     /** A built-in chain in a form that a test can edit without breaking the signatures of member files. */
     protected static String withoutMemberFiles(String chain) {
-        return new String(Chains.bytes(chain), StandardCharsets.UTF_8)
+        return new String(DevelopmentChains.bytes(chain), StandardCharsets.UTF_8)
                 .replaceAll("(?s),\\s+\"file\" : \\{.*?\\[ ]\\s+}", "");
     }
 

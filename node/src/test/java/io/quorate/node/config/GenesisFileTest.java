@@ -3,6 +3,7 @@ package io.quorate.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.MembersProto.MemberFile;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class GenesisFileTest extends GenesisFileFixture {
     @Test
     void theBuiltInChainsHaveOneToFourValidators() {
-        assertThat(Chains.NAMES.stream()
+        assertThat(DevelopmentChains.NAMES.stream()
                         .map(Chains::load)
                         .map(genesis -> genesis.members().stream()
                                 .map(Genesis.Member::name)
@@ -32,9 +33,9 @@ class GenesisFileTest extends GenesisFileFixture {
                         List.of("alice", "bob", "charlie"),
                         List.of("alice", "bob", "charlie", "dave"),
                         List.of("alice", "bob", "charlie", "dave"));
-        assertThat(Chains.NAMES.stream().map(Chains::load).map(Genesis::scheme))
+        assertThat(DevelopmentChains.NAMES.stream().map(Chains::load).map(Genesis::scheme))
                 .containsExactly("ed25519", "ed25519", "ed25519", "ed25519+ml-dsa-65");
-        assertThat(Chains.NAMES.stream().map(Chains::load)).allSatisfy(genesis -> {
+        assertThat(DevelopmentChains.NAMES.stream().map(Chains::load)).allSatisfy(genesis -> {
             assertThat(genesis.development()).isTrue();
             assertThat(genesis.delta()).isEqualTo(Duration.ofMillis(250));
             assertThat(genesis.blockInterval()).isEqualTo(Duration.ofSeconds(1));
@@ -233,7 +234,7 @@ class GenesisFileTest extends GenesisFileFixture {
 
     @Test
     void anAddressMustBeOfTheChainsSchemeAndNotPubliclyKnown() {
-        String text = new String(Chains.bytes("local4-pq"), StandardCharsets.UTF_8);
+        String text = new String(DevelopmentChains.bytes("local4-pq"), StandardCharsets.UTF_8);
         String address = Chains.load("local4-pq").members().get(0).account().toHex();
 
         assertThatThrownBy(() -> GenesisFormat.parse(

@@ -145,7 +145,7 @@ public final class SignedCalls {
         return new TransactionSeries(
                         signing(caller, signer),
                         (sent, index) -> outcome(caller, sent, index),
-                        step -> submitter.onWorker(caller.from(), step).thenCompose(Function.identity()),
+                        step -> submitter.onWorker(caller.from(), step),
                         mayGoOn,
                         nanos,
                         timeout(caller))

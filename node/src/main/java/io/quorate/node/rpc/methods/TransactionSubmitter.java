@@ -313,15 +313,18 @@ final class TransactionSubmitter {
     private CompletableFuture<Completion> findThrottled(ResourceScope from, TransactionId id) {
         return onWorker(
                 from,
-                granted -> granted
-                        ? node.find(id).<Completion>map(Completion.Final::new).orElseGet(Completion.TimedOut::new)
-                        : new Completion.TimedOut());
+                granted -> CompletableFuture.completedFuture(
+                        granted
+                                ? node.find(id)
+                                        .<Completion>map(Completion.Final::new)
+                                        .orElseGet(Completion.TimedOut::new)
+                                : new Completion.TimedOut()));
     }
 
     /** Runs a later step of a call on a worker, at the caller's cost. The step gets false, on any thread, if the caller has no turn. */
-    <T> CompletableFuture<T> onWorker(ResourceScope from, Function<Boolean, T> step) {
+    <T> CompletableFuture<T> onWorker(ResourceScope from, Function<Boolean, CompletableFuture<T>> step) {
         CompletableFuture<Boolean> turn = new CompletableFuture<>();
-        CompletableFuture<T> result = turn.thenApply(step);
+        CompletableFuture<T> result = turn.thenCompose(step);
         workers.run(from, () -> turn.complete(true), () -> turn.complete(false));
         return result;
     }

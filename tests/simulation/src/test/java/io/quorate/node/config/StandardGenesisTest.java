@@ -3,6 +3,7 @@ package io.quorate.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
 import io.quorate.crypto.hash.Sha256;
@@ -33,8 +34,8 @@ class StandardGenesisTest extends GenesisFileFixture {
 
     @Test
     void theNameOfABuiltInChainMeansItsFile() throws IOException {
-        for (String name : Chains.NAMES) {
-            assertThat(Chains.bytes(name))
+        for (String name : DevelopmentChains.NAMES) {
+            assertThat(DevelopmentChains.bytes(name))
                     .asString(StandardCharsets.UTF_8)
                     .isEqualTo(Files.readString(Path.of("../../config/chains", name + ".json")));
         }

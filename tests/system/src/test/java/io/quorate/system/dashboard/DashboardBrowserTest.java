@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.application.Applications;
+import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.api.json.Json;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.proto.GovernanceProto.Action;
@@ -14,7 +15,6 @@ import io.quorate.cli.CommandResult;
 import io.quorate.network.LogCapture;
 import io.quorate.network.http.TestAuthority;
 import io.quorate.node.cluster.InProcessCluster;
-import io.quorate.node.config.Chains;
 import io.quorate.system.support.BrowserScript;
 import io.quorate.system.support.ByzantineNode;
 import io.quorate.system.support.ChildJava;
@@ -53,7 +53,7 @@ class DashboardBrowserTest {
 
     /** The end of an epoch would take the slashed validator out of the set, at any point of the script. */
     private static String local4InOneEpoch(Path directory) throws IOException {
-        ObjectNode genesis = (ObjectNode) Json.read(Chains.bytes("local4"));
+        ObjectNode genesis = (ObjectNode) Json.read(DevelopmentChains.bytes("local4"));
         genesis.put("time", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString())
                 .put("epochDuration", "1h");
         return Files.writeString(directory.resolve("local4.json"), genesis.toString())

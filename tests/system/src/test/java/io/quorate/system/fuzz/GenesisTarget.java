@@ -5,6 +5,7 @@ import static io.quorate.system.fuzz.Oracles.require;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.StringValue;
+import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.api.genesis.GenesisException;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.genesis.MemberFileFormat;
@@ -16,7 +17,6 @@ import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.values.KvModule;
-import io.quorate.node.config.Chains;
 import io.quorate.protocol.types.Genesis;
 import java.util.List;
 import java.util.Optional;
@@ -33,8 +33,8 @@ final class GenesisTarget implements FuzzTarget {
     public List<byte[]> seeds() {
         StringValue text = StringValue.getDefaultInstance();
         return List.of(
-                Chains.bytes("dev"),
-                Chains.bytes("local"),
+                DevelopmentChains.bytes("dev"),
+                DevelopmentChains.bytes("local"),
                 GenesisFormat.write(FuzzMembers.genesis()),
                 MemberFileFormat.write(signed.get(0)),
                 SchemaCodec.encode(KvModule.SCHEMA).toByteArray(),

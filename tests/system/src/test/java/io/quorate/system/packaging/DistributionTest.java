@@ -2,9 +2,9 @@ package io.quorate.system.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.cli.CommandResult;
 import io.quorate.node.cluster.InProcessCluster;
-import io.quorate.node.config.Chains;
 import io.quorate.system.support.ChildJava;
 import io.quorate.system.support.Programs;
 import io.quorate.system.support.Rpc;
@@ -49,7 +49,7 @@ class DistributionTest {
 
     /** Makes a decision, and writes its receipt and the genesis file. */
     private static void decide(Path directory, Path receipt) throws Exception {
-        Files.write(receipt.resolveSibling("genesis.json"), Chains.bytes("dev"));
+        Files.write(receipt.resolveSibling("genesis.json"), DevelopmentChains.bytes("dev"));
         try (InProcessCluster cluster =
                 InProcessCluster.in(directory).developmentChain("dev").start()) {
             Rpc node = new Rpc(cluster.node("alice"));

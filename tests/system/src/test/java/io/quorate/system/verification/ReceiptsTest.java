@@ -3,9 +3,9 @@ package io.quorate.system.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.cli.CommandResult;
 import io.quorate.node.cluster.InProcessCluster;
-import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.wire.Wire;
 import io.quorate.system.support.ChildJava;
 import io.quorate.system.support.Programs;
@@ -56,7 +56,7 @@ class ReceiptsTest {
 
     /** Fetches a receipt into a directory, with the genesis file beside it. */
     private void receipt(Path directory, String... about) throws Exception {
-        Files.write(directory.resolve("genesis.json"), Chains.bytes("local"));
+        Files.write(directory.resolve("genesis.json"), DevelopmentChains.bytes("local"));
         List<String> words = new ArrayList<>(List.of("receipt"));
         words.addAll(List.of(about));
         words.addAll(List.of("--rpc", alice().url().toString(), "--out", directory.resolve("receipt") + ""));

@@ -2,6 +2,7 @@ package io.quorate.apps.log.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.apps.log.client.ExportFile;
 import io.quorate.apps.log.client.LogPosition;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.cli.audit.ReceiptReport;

@@ -2,8 +2,8 @@ package io.quorate.system.nightly.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.node.config.Chains;
 import io.quorate.system.support.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ class DebianPackageTest {
                 List.of(root.resolve("usr/share/quorate/bin/class-archive").toString()));
         assertThat(created.status()).as(created.toString()).isZero();
         Path config = root.resolve("etc/quorate");
-        Files.write(config.resolve("genesis.json"), Chains.bytes("dev"));
+        Files.write(config.resolve("genesis.json"), DevelopmentChains.bytes("dev"));
         String unit = Files.readString(root.resolve("lib/systemd/system/quorate.service"));
         assertThat(unit).contains("ExecStart=/usr/bin/quorate node --config /etc/quorate/node.toml");
         assertThat(Files.readSymbolicLink(root.resolve("usr/bin/quorate")))

@@ -15,10 +15,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -130,11 +132,26 @@ class AppendFailoverTest {
         assertThat(appendedAt).containsExactly("anna 1", "anna 2", "anna 2");
     }
 
+    /** Refuses a call with more entries than this, as a proxy with a low limit does. */
+    private String limitedTo(int most, List<Integer> sizes) throws IOException {
+        return node("anna", LOST, batch -> {
+            int size = batch.get("entries").size();
+            sizes.add(size);
+            return size > most
+                    ? "'error':{'code':-32602}"
+                    : "'result':{'log':'@l','member':'anna','entries':["
+                            + String.join(",", Collections.nCopies(size, "{'outcome':'appended','index':1}"))
+                            + "],'height':2,'txId':'" + "00".repeat(32) + "'}";
+        });
+    }
+
     @Test
-    void aNodeWithoutBatchesGetsOneEntryAtATime() throws Exception {
-        assertThat(appendAll(QuorateClient.at(node("anna", REPEATED)), "1", "2"))
-                .hasSize(2);
-        assertThat(appendedAt).hasSize(2);
+    void callsGrowWhileTheySucceedAndALargeOneThatFailsIsRepeatedSmaller() throws Exception {
+        List<Integer> sizes = new CopyOnWriteArrayList<>();
+        String[] ids = IntStream.range(0, 2_100).mapToObj(Integer::toString).toArray(String[]::new);
+
+        assertThat(appendAll(QuorateClient.at(limitedTo(600, sizes)), ids)).hasSize(2_100);
+        assertThat(sizes).containsExactly(256, 512, 1_024, 256, 512, 564);
     }
 
     @Test

@@ -94,6 +94,11 @@ public final class LogAnswers {
             return of(log, repeated, height, new TransactionId(Hash.ZERO), true);
         }
 
+        /** Whether this call, and no earlier one, has appended the entry. */
+        public boolean isNew() {
+            return outcome.equals("appended") && index.isPresent();
+        }
+
         private static Optional<Long> ifSet(long index) {
             return index == 0 ? Optional.empty() : Optional.of(index);
         }
@@ -264,7 +269,12 @@ public final class LogAnswers {
 
             @Doc(
                     "if earlier entries have a longer retention time, the time until which they keep new ones from being deleted")
-            Optional<Long> keptUntilMillis) {}
+            Optional<Long> keptUntilMillis) {
+        /** Whether an own log was created, by an append or by its terms. */
+        public boolean exists() {
+            return newest > 0 || revision.isPresent();
+        }
+    }
 
     /** A part of the list of logs. */
     public record LogList(

@@ -3,6 +3,7 @@ package io.quorate.apps.log.client;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.AsOf;
+import io.quorate.api.text.Quoted;
 import io.quorate.apps.log.client.LogAnswers.Appended;
 import io.quorate.apps.log.client.LogAnswers.EntryPage;
 import io.quorate.apps.log.client.LogAnswers.FoundEntry;
@@ -22,8 +23,10 @@ import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -77,7 +80,26 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
      */
     public boolean appendAll(String log, List<NewEntry> entries, AppendConditions conditions, Consumer<Appended> each)
             throws RpcErrorException, IOException, InterruptedException {
-        return new OrderedAppend(this, log, conditions).run(entries, each);
+        requireDistinctIds(entries);
+        BatchAppender batches = new BatchAppender(client, log, conditions, Optional.empty());
+        for (int done = 0; done < entries.size(); ) {
+            List<Appended> outcomes = batches.appendFirst(entries.subList(done, entries.size()));
+            outcomes.forEach(each);
+            if (outcomes.stream().anyMatch(outcome -> outcome.index().isEmpty())) {
+                return false;
+            }
+            done += outcomes.size();
+        }
+        return true;
+    }
+
+    private static void requireDistinctIds(List<NewEntry> entries) {
+        Set<String> ids = new HashSet<>();
+        for (NewEntry entry : entries) {
+            if (!ids.add(entry.id())) {
+                throw new IllegalArgumentException("two entries have the id " + Quoted.of(entry.id()));
+            }
+        }
     }
 
     /**
@@ -134,7 +156,7 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
      *
      * @param from at least 1. If that entry was trimmed, the error's {@code data("oldest")} is the oldest index. With a
      *     verifier, it is proven that all entries before that were deleted
-     * @param limit 1 to {@link LogAnswers#MAX_PAGE}
+     * @param limit 1 to {@link LogAnswers#MAX_PAGE}, or with a verifier to {@link AboutLog#MAX_ENTRIES}
      * @param wait how long to wait for the first entry, at most {@link LogAnswers#MAX_WAIT_MILLIS} milliseconds
      * @throws IllegalArgumentException if there is a verifier, and the name is not a full one
      * @throws IOException also if the node's answer has other entries than were asked for, or fails verification

@@ -1,17 +1,18 @@
 package io.quorate.apps.log.cli;
 
 import io.quorate.api.json.Json;
+import io.quorate.apps.log.client.ExportReader;
 import io.quorate.apps.log.client.LogEntry;
-import io.quorate.apps.log.client.LogRange;
+import io.quorate.apps.log.client.WholeLog;
 import io.quorate.cli.audit.ReceiptReport;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.options.When;
 import io.quorate.client.OfflineVerifier;
+import io.quorate.client.UnprovenException;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockHeader;
 import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -28,52 +29,29 @@ record ExportCheck(Optional<TrustedBlock> trusted, ReceiptReport report, Demand 
         try {
             verify(in);
             return 0;
-        } catch (EOFException e) {
-            return refuse("the file is cut off or damaged");
-        } catch (IllegalArgumentException e) {
+        } catch (UnprovenException e) {
             return refuse(String.valueOf(e.getMessage()));
         }
     }
 
     private void verify(DataInputStream in) throws IOException {
-        OfflineVerifier verifier = new OfflineVerifier(report.genesis());
-        Outcome.Proven first = prove(verifier, ExportFile.next(in).orElseThrow(EOFException::new));
-        WholeLog whole = new WholeLog(rangeOf(first));
+        ExportReader export = new ExportReader(
+                in,
+                new OfflineVerifier(report.genesis()),
+                trusted,
+                refused -> ReceiptTrust.advice(refused).replace("quorate receipt", "quorate log export"));
+        WholeLog whole = export.whole();
         requireDemand(whole.name(), whole.first(), Long.MAX_VALUE);
-        Optional<Outcome.Proven> next = Optional.of(first);
-        while (next.isPresent()) {
-            LogRange range = rangeOf(next.get());
-            whole.add(range);
-            report.terminal().print(range.entries().stream().map(this::line));
-            next = ExportFile.next(in).map(receipt -> prove(verifier, receipt));
-        }
-        if (!whole.isComplete()) {
-            throw new IllegalArgumentException(
-                    "the file ends before entry " + (whole.last() + 1) + " of " + whole.name());
-        }
+        export.readAll(range -> report.terminal().print(range.entries().stream().map(this::line)));
         requireDemand(whole.name(), whole.first(), whole.last());
-        printVerdict(whole, first);
+        printVerdict(whole, export.first());
     }
 
-    private void requireDemand(String log, long first, long last) {
-        demand.unmetBy(log, first, last).ifPresent(problem -> {
-            throw new IllegalArgumentException("the export is not the expected one, because " + problem);
-        });
-    }
-
-    private Outcome.Proven prove(OfflineVerifier verifier, byte[] receipt) {
-        Outcome outcome = verifier.verify(receipt, trusted);
-        if (outcome instanceof Outcome.Unproven refused) {
-            throw new IllegalArgumentException(
-                    "a receipt fails the check " + refused.check().id() + ": " + refused.reason()
-                            + ReceiptTrust.advice(refused).replace("quorate receipt", "quorate log export"));
+    private void requireDemand(String log, long first, long last) throws UnprovenException {
+        Optional<String> problem = demand.unmetBy(log, first, last);
+        if (problem.isPresent()) {
+            throw new UnprovenException("the export is not the expected one, because " + problem.get());
         }
-        return (Outcome.Proven) outcome;
-    }
-
-    private static LogRange rangeOf(Outcome.Proven proven) {
-        return LogRange.of(proven.claim())
-                .orElseThrow(() -> new IllegalArgumentException("a receipt of the file is not about a log"));
     }
 
     private String line(LogEntry entry) {

@@ -4,7 +4,6 @@ import io.quorate.apps.log.client.AppendConditions;
 import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.LogAnswers.Appended;
 import io.quorate.apps.log.client.LogAnswers.EntryPage;
-import io.quorate.apps.log.client.LogAnswers.ListedLog;
 import io.quorate.apps.log.client.LogClient;
 import io.quorate.apps.log.client.NewEntry;
 import io.quorate.chain.module.Operation;
@@ -79,10 +78,10 @@ final class LocalAppender {
     }
 
     private boolean lookUpLog() throws InterruptedException {
-        ListedLog found = signing.client()
+        return signing.client()
                 .typed("log.get", node -> new LogClient(node, Optional.empty()).get(log))
-                .log();
-        return found.newest() > 0 || found.revision().isPresent();
+                .log()
+                .exists();
     }
 
     /** The outcome if the log has the entry. A transaction would learn the same, but spend storage budget. */

@@ -1,8 +1,11 @@
 package io.quorate.apps.log.cli;
 
 import io.quorate.apps.log.client.AboutLog;
+import io.quorate.apps.log.client.ExportFile;
 import io.quorate.apps.log.client.LogRange;
 import io.quorate.apps.log.client.OldestEntry;
+import io.quorate.apps.log.client.PageSize;
+import io.quorate.apps.log.client.WholeLog;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.NodeOptions;

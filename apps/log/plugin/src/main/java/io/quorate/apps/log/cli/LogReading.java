@@ -3,11 +3,13 @@ package io.quorate.apps.log.cli;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.AsOf;
 import io.quorate.api.text.Quoted;
+import io.quorate.apps.log.client.AboutLog;
 import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.LogAnswers.EntryPage;
 import io.quorate.apps.log.client.LogClient;
+import io.quorate.apps.log.client.LogCursor;
 import io.quorate.apps.log.client.LogEntry;
-import io.quorate.apps.log.client.LogPosition;
+import io.quorate.apps.log.client.PageSize;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.options.VerifiedReadOptions;
 import io.quorate.cli.rpc.ClientOptions;
@@ -64,13 +66,7 @@ final class LogReading {
     private final ConsistencyOptions consistency = new ConsistencyOptions();
 
     private Optional<ReceiptTrust> trust = Optional.empty();
-    private LogPosition position = LogPosition.before(1);
-
-    /** Whether the caller wants the oldest entries that there are, so that it is no error if the first ones expire meanwhile. */
-    private boolean mayBeginLater;
-
     private long left;
-    private PageSize pages = new PageSize(LogAnswers.MAX_PAGE, Duration.ZERO);
 
     /** Prints the entry that a member, by default the node's, has appended with an id. */
     void printOne(String id, Optional<String> member, Terminal terminal) throws InterruptedException {
@@ -105,53 +101,54 @@ final class LogReading {
     void printAll(Terminal terminal) throws InterruptedException {
         RpcClient client = node.client();
         EntryPage bounds = begin(client, Long.MAX_VALUE, terminal);
-        findStart(client, bounds);
+        LogCursor cursor = findStart(client, bounds);
         client.connection().stayOnChain();
         long last = bounds.newest();
-        if (position.index() >= last) {
+        if (cursor.position().index() >= last) {
             // Even without new entries, the caller must learn whether its position belongs to this log.
-            last = client.typedSeries(method(), typed -> readAtAnyNode(typed, 1))
-                    .newest();
+            EntryPage page = client.typedSeries(method(), typed -> readAtAnyNode(typed, cursor, 1));
+            last = page.newest();
+            if (page.entries().isEmpty()) {
+                terminal.messages().show(end(bounds) + hint(client, bounds));
+            }
+            print(page, terminal);
         }
-        if (position.index() >= last) {
-            terminal.messages().show(end(bounds) + hint(client, bounds));
-        }
-        while (left > 0 && position.index() < last) {
-            long wanted = Math.min(left, last - position.index());
-            EntryPage page = client.typedSeries(method(), typed -> readAtAnyNode(typed, wanted));
+        while (left > 0 && cursor.position().index() < last) {
+            long wanted = Math.min(left, last - cursor.position().index());
+            EntryPage page = client.typedSeries(method(), typed -> readAtAnyNode(typed, cursor, wanted));
             if (page.entries().isEmpty() && page.newest() < last) {
                 throw OperatorException.failure(
-                        "the node no longer has entry " + (position.index() + 1) + ": try another node");
+                        "the node no longer has entry " + (cursor.position().index() + 1) + ": try another node");
             }
             print(page, terminal);
         }
     }
 
-    private EntryPage readAtAnyNode(QuorateClient client, long wanted)
+    private EntryPage readAtAnyNode(QuorateClient client, LogCursor cursor, long wanted)
             throws RpcErrorException, IOException, InterruptedException {
         for (int others = client.connection().urls().size() - 1; others > 0; others--) {
             try {
-                return read(client, wanted, Duration.ZERO);
+                return cursor.next(laterReader(client), wanted, Duration.ZERO);
             } catch (BehindPositionException e) {
                 // The connection has moved on to the next node.
             }
         }
-        return read(client, wanted, Duration.ZERO);
+        return cursor.next(laterReader(client), wanted, Duration.ZERO);
     }
 
     void follow(Terminal terminal) throws InterruptedException {
         RpcClient client = node.client();
         EntryPage bounds = begin(client, Long.MAX_VALUE, terminal);
-        findStart(client, bounds);
+        LogCursor cursor = findStart(client, bounds);
         terminal.messages()
-                .show("following " + log + " from index " + (position.index() + 1)
+                .show("following " + log + " from index " + (cursor.position().index() + 1)
                         + (trust.isPresent() ? "" : ", not proven") + hint(client, bounds));
-        if (bounds.newest() < position.index()) {
+        if (bounds.newest() < cursor.position().index()) {
             terminal.messages().show(end(bounds) + ": this node may lag, so the command waits");
         }
         Following.run(client, terminal, PAUSE, () -> left <= 0, () -> {
             try {
-                print(read(new QuorateClient(client.connection()), left, WAIT), terminal);
+                print(cursor.next(laterReader(new QuorateClient(client.connection())), left, WAIT), terminal);
             } catch (UnprovenException e) {
                 throw client.unreachable(e);
             } catch (RpcErrorException e) {
@@ -183,40 +180,19 @@ final class LogReading {
         return page;
     }
 
-    private void findStart(RpcClient client, EntryPage bounds) throws InterruptedException {
-        position = client.typedSeries(method(), typed -> start.position(laterReader(typed), bounds));
-        mayBeginLater = !start.isExact();
-        pages = new PageSize(LogAnswers.MAX_PAGE, client.connection().timeout());
-    }
-
-    /** Reads the next page. */
-    private EntryPage read(QuorateClient client, long wanted, Duration wait)
-            throws RpcErrorException, IOException, InterruptedException {
-        EntryPage page = pages.read(wanted, limit -> readOrBeginLater(laterReader(client), limit, wait));
-        mayBeginLater = false;
-        return page;
-    }
-
-    private EntryPage readOrBeginLater(LogClient logs, int limit, Duration wait)
-            throws RpcErrorException, IOException, InterruptedException {
-        try {
-            return logs.read(log, position, limit, wait);
-        } catch (RpcErrorException e) {
-            if (!mayBeginLater || e.data("oldest").isEmpty()) {
-                throw e;
-            }
-        }
-        EntryPage page = logs.readOldest(log, limit);
-        position = LogPosition.before(page.next() - page.entries().size());
-        return page;
+    private LogCursor findStart(RpcClient client, EntryPage bounds) throws InterruptedException {
+        return new LogCursor(
+                log,
+                client.typedSeries(method(), typed -> start.position(laterReader(typed), bounds)),
+                !start.isExact(),
+                new PageSize(
+                        trust.isPresent() ? AboutLog.MAX_ENTRIES : LogAnswers.MAX_PAGE,
+                        client.connection().timeout()));
     }
 
     private void print(EntryPage page, Terminal terminal) {
         print(page, page.entries().stream(), "\n", terminal);
-        for (LogEntry entry : page.entries()) {
-            position = page.positionAfter(entry);
-            left--;
-        }
+        left -= page.entries().size();
     }
 
     /** The connection remembers the height of the first read, so only that has to be linearizable. */

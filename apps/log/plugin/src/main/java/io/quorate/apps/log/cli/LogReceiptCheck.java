@@ -2,6 +2,7 @@ package io.quorate.apps.log.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
+import io.quorate.apps.log.client.ExportFile;
 import io.quorate.apps.log.client.LogEntry;
 import io.quorate.apps.log.client.LogRange;
 import io.quorate.cli.audit.ReceiptCheck;

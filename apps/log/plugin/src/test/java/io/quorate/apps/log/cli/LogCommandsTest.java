@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.api.json.Json;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.store.TableReader;
@@ -19,7 +20,6 @@ import io.quorate.modules.log.LogCalls;
 import io.quorate.modules.log.LogTables;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.cluster.TestKeyCost;
-import io.quorate.node.config.Chains;
 import io.quorate.protocol.types.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -65,7 +65,7 @@ class LogCommandsTest {
     @BeforeAll
     void start(@TempDir Path temporary) throws Exception {
         directory = temporary;
-        ObjectNode genesis = (ObjectNode) Json.read(Chains.bytes("dev"));
+        ObjectNode genesis = (ObjectNode) Json.read(DevelopmentChains.bytes("dev"));
         Path file = Files.writeString(
                 directory.resolve("chain.json"),
                 genesis.put("epochDuration", "2s").toString());

@@ -1,4 +1,4 @@
-package io.quorate.apps.log.cli;
+package io.quorate.apps.log.client;
 
 import io.quorate.client.RpcErrorException;
 import java.io.IOException;
@@ -7,7 +7,7 @@ import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 
 /** Keeps a reader's pages small enough to cross its link within the timeout (consistency.md, Slow links). Not thread-safe. */
-final class PageSize {
+public final class PageSize {
     /** A node limits the bytes of a page too, so above this number a lower limit may change nothing. */
     private static final int AFTER_FIRST_TIMEOUT = 128;
 
@@ -15,19 +15,19 @@ final class PageSize {
     private final Duration timeout;
     private int entries;
 
-    PageSize(int max, Duration timeout) {
+    public PageSize(int max, Duration timeout) {
         this.max = max;
         this.timeout = timeout;
         this.entries = max;
     }
 
     /** A request for at most this many entries. */
-    interface Read<T> {
+    public interface Read<T> {
         T atMost(int limit) throws RpcErrorException, IOException, InterruptedException;
     }
 
     /** Reads a page, and after each timeout a smaller one. Only the timeout of a single entry fails the call. */
-    <T> T read(long wanted, Read<T> read) throws RpcErrorException, IOException, InterruptedException {
+    public <T> T read(long wanted, Read<T> read) throws RpcErrorException, IOException, InterruptedException {
         while (true) {
             int limit = (int) Math.min(wanted, entries);
             long began = System.nanoTime();

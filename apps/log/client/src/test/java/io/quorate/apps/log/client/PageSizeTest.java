@@ -1,4 +1,4 @@
-package io.quorate.apps.log.cli;
+package io.quorate.apps.log.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,13 +1,11 @@
-package io.quorate.apps.log.cli;
+package io.quorate.apps.log.client;
 
 import io.quorate.api.text.Quoted;
-import io.quorate.apps.log.client.LogEntry;
-import io.quorate.apps.log.client.LogRange;
 import io.quorate.protocol.types.Bytes;
 import java.util.List;
 
 /** Checks that the ranges of an export are a whole log, without holding their entries (log.md, Export). Not thread-safe. */
-final class WholeLog {
+public final class WholeLog {
     private final String name;
     private final long first;
 
@@ -17,8 +15,8 @@ final class WholeLog {
     private long next;
     private Bytes hash;
 
-    /** @param range the first one, which must also be {@linkplain #add added} */
-    WholeLog(LogRange range) {
+    /** Begins with the first range, which must also be {@linkplain #add added}. */
+    public WholeLog(LogRange range) {
         this.name = range.log();
         this.first = range.oldest();
         this.newest = range.newest();
@@ -26,8 +24,12 @@ final class WholeLog {
         this.hash = range.previousHash();
     }
 
-    /** @throws IllegalArgumentException if the range does not continue the earlier ones */
-    void add(LogRange range) {
+    /**
+     * Adds the next range.
+     *
+     * @throws IllegalArgumentException if it does not continue the earlier ones
+     */
+    public void add(LogRange range) {
         List<LogEntry> entries = range.entries();
         if (!range.log().equals(name)
                 || (entries.isEmpty() ? !isComplete() : entries.get(0).index() != next)) {
@@ -43,30 +45,30 @@ final class WholeLog {
         }
     }
 
-    boolean isComplete() {
+    public boolean isComplete() {
         return next > newest;
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 
-    long first() {
+    public long first() {
         return first;
     }
 
     /** The index of the last entry so far; below {@link #first} if there is none. */
-    long last() {
+    public long last() {
         return next - 1;
     }
 
     /** How many entries the log had in the state of the first range. */
-    long size() {
+    public long size() {
         return newest - first + 1;
     }
 
     /** Says which entries there are, as the object of a sentence. */
-    String describe() {
+    public String describe() {
         return (last() < first ? "no entries" : "entries " + first + " to " + last()) + " of log " + Quoted.of(name)
                 + (first > 1 ? ", whose earlier entries were deleted" : "");
     }

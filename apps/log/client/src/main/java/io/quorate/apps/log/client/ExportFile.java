@@ -1,4 +1,4 @@
-package io.quorate.apps.log.cli;
+package io.quorate.apps.log.client;
 
 import io.quorate.protocol.types.Receipt;
 import java.io.DataInputStream;
@@ -10,22 +10,22 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /** The format of an exported log: a first line, and then receipts, each after its length (log.md, Export). */
-final class ExportFile {
+public final class ExportFile {
     private static final byte[] FIRST_LINE = "quorate log export 1\n".getBytes(StandardCharsets.US_ASCII);
 
     private ExportFile() {}
 
-    static void begin(DataOutputStream out) throws IOException {
+    public static void begin(DataOutputStream out) throws IOException {
         out.write(FIRST_LINE);
     }
 
-    static void add(DataOutputStream out, byte[] receipt) throws IOException {
+    public static void add(DataOutputStream out, byte[] receipt) throws IOException {
         out.writeInt(receipt.length);
         out.write(receipt);
     }
 
     /** Reads the first line, and returns whether it is that of an export. */
-    static boolean begins(DataInputStream in) throws IOException {
+    public static boolean begins(DataInputStream in) throws IOException {
         return Arrays.equals(in.readNBytes(FIRST_LINE.length), FIRST_LINE);
     }
 

@@ -313,6 +313,11 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>sdk</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>abci-core</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -734,6 +739,7 @@
       </activation>
       <modules>
         <module>apps</module>
+        <module>sdk/java</module>
         <module>tests/simulation</module>
         <module>tests/benchmarks</module>
         <module>tests/system</module>

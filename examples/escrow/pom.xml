@@ -17,20 +17,7 @@
     <!-- The module interface, the classes that read decisions, and the Java client. A node provides the first two to a module. -->
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>decisions-client</artifactId>
-      <version>${quorate.version}</version>
-      <scope>provided</scope>
-    </dependency>
-    <!-- Settle reads a genesis file, and so needs every application of the chain. -->
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>approvals-client</artifactId>
-      <version>${quorate.version}</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>log-client</artifactId>
+      <artifactId>sdk</artifactId>
       <version>${quorate.version}</version>
       <scope>provided</scope>
     </dependency>

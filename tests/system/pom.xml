@@ -10,6 +10,8 @@
   <artifactId>system-tests</artifactId>
   <description>System tests of whole nodes and of the packaged distribution</description>
   <properties>
+    <examples>*</examples>
+    <full.examples.phase>pre-integration-test</full.examples.phase>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -99,6 +101,11 @@
     <!-- So that it is built and installed before the examples. -->
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>sdk</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>testkit</artifactId>
       <scope>test</scope>
     </dependency>
@@ -119,9 +126,12 @@
           <scope>test</scope>
           <projectsDirectory>${project.basedir}/../../examples</projectsDirectory>
           <pomIncludes>
-            <pomInclude>*/pom.xml</pomInclude>
-            <pomInclude>*/plugin/pom.xml</pomInclude>
+            <pomInclude>${examples}/pom.xml</pomInclude>
+            <pomInclude>${examples}/plugin/pom.xml</pomInclude>
           </pomIncludes>
+          <properties>
+            <quorate>${distribution}/bin/quorate</quorate>
+          </properties>
           <cloneProjectsTo>${project.build.directory}/examples</cloneProjectsTo>
           <failIfNoProjects>true</failIfNoProjects>
           <streamLogs>true</streamLogs>
@@ -173,6 +183,10 @@
   <profiles>
     <profile>
       <id>full</id>
+      <properties>
+        <examples>java</examples>
+        <examples.phase>${full.examples.phase}</examples.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -189,6 +203,18 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Whoever names a test does not want to wait for an example as well. -->
+      <id>one-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <full.examples.phase>none</full.examples.phase>
+      </properties>
     </profile>
     <profile>
       <id>nightly</id>

@@ -7,15 +7,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.w3c.dom.Element;
 
 /**
- * Checks that the example in the Javadoc is part of a tested program, and that docs/build/client.md names the right
- * dependency.
+ * Checks that the example in the Javadoc is part of a tested program, and that docs/build/java.md shows tested code and names
+ * the right dependency.
  */
 class ExampleTest {
     /** The example program of docs/build/client.md. A system test runs it against a network. */
@@ -24,6 +23,9 @@ class ExampleTest {
 
     private static final Path DOCUMENTED =
             Path.of("../../apps/decisions/client/src/main/java/io/quorate/apps/decisions/client/AboutDecision.java");
+
+    private static final Path PAGE = Path.of("../../docs/build/java.md");
+    private static final Path SDK = Path.of("sdk/java/pom.xml");
 
     /** The lines of code without indentation, empty lines, comments and output. */
     private static List<String> code(List<String> lines) {
@@ -45,22 +47,43 @@ class ExampleTest {
         assertThat(code(Files.readAllLines(PROGRAM))).containsSequence(code(shown));
     }
 
-    static List<Path> clientsOfApplications() {
-        return SourceTree.files("apps/[^/]+/client/pom.xml");
+    @Test
+    void theCodeOfTheJavaClientsPageIsThatOfTheExample() throws IOException {
+        List<String> example = SourceTree.files("examples/java/src/.*\\.java").stream()
+                .flatMap(file -> code(SourceTree.read(file).lines().toList()).stream())
+                .toList();
+        List<String> blocks = Pattern.compile("(?s)```java\n(.*?)```")
+                .matcher(Files.readString(PAGE))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+
+        assertThat(blocks)
+                .isNotEmpty()
+                .allSatisfy(block ->
+                        assertThat(example).containsSequence(code(block.lines().toList())));
     }
 
-    @ParameterizedTest
-    @MethodSource("clientsOfApplications")
-    void theDocumentedDependencyAndInstallCommandAreCorrect(Path file) throws Exception {
+    @Test
+    void theOneDependencyBringsEveryApplication() {
+        String pom = SourceTree.read(SDK);
+
+        assertThat(SourceTree.files("apps/[^/]+/client/pom.xml"))
+                .isNotEmpty()
+                .allSatisfy(client -> assertThat(pom).contains(">" + client.getName(1) + "-client<"));
+    }
+
+    @Test
+    void theDocumentedDependencyAndInstallCommandAreCorrect() throws Exception {
         Element pom = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
-                .parse(SourceTree.ROOT.resolve(file).toFile())
+                .parse(SourceTree.ROOT.resolve(SDK).toFile())
                 .getDocumentElement();
         Element parent = (Element) pom.getElementsByTagName("parent").item(0);
         // The first artifactId is the parent's.
         String name = pom.getElementsByTagName("artifactId").item(1).getTextContent();
 
-        assertThat(Files.readString(Path.of("../..", "docs", "build/client.md")))
+        assertThat(Files.readString(PAGE))
                 .contains("""
                         <dependency>
                           <groupId>%s</groupId>
@@ -68,7 +91,7 @@ class ExampleTest {
                           <version>%s</version>
                         </dependency>
                         """.formatted(text(parent, "groupId"), name, text(parent, "version")))
-                .containsPattern("\nmvn -B -q -Prelease -pl \\S*:" + name + "\\S* -am -DskipTests install\n");
+                .contains("\nmvn -B -q -Prelease -pl :" + name + " -am -DskipTests install\n");
     }
 
     private static String text(Element element, String child) {

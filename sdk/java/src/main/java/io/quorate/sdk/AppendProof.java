@@ -1,0 +1,144 @@
+package io.quorate.sdk;
+
+import io.quorate.api.text.Quoted;
+import io.quorate.apps.log.client.AboutLog;
+import io.quorate.apps.log.client.AppendConditions;
+import io.quorate.apps.log.client.LogAnswers;
+import io.quorate.apps.log.client.LogEntry;
+import io.quorate.apps.log.client.NewEntry;
+import io.quorate.apps.log.client.OldestEntry;
+import io.quorate.apps.log.client.PageSize;
+import io.quorate.client.RpcErrorException;
+import io.quorate.client.UnprovenException;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.modules.log.LogCalls;
+import io.quorate.protocol.types.TransactionId;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Proves the outcomes that a node reports for the appends that it has signed. The receipt of a range covers many transactions at once.
+ * Only for entries that are already deleted does it fetch those of the transactions. Not thread-safe.
+ */
+final class AppendProof {
+    private final Chain chain;
+    private final String log;
+    private final String member;
+    private final AppendConditions conditions;
+    private final PageSize pages;
+
+    /** The index of the last entry that was proven to be new. */
+    private long last;
+
+    private record Claim(NewEntry entry, LogAnswers.Appended outcome) {}
+
+    AppendProof(Chain chain, String log, String member, AppendConditions conditions) {
+        this.chain = chain;
+        this.log = log;
+        this.member = member;
+        this.conditions = conditions;
+        this.pages =
+                new PageSize(AboutLog.MAX_ENTRIES, chain.client().connection().timeout());
+    }
+
+    /** @throws UnprovenException unless these are the outcomes of the first entries */
+    void require(List<NewEntry> entries, Optional<Long> ifIndex, List<LogAnswers.Appended> outcomes)
+            throws RpcErrorException, IOException, InterruptedException {
+        NavigableMap<Long, Claim> claims = new TreeMap<>();
+        long newest = last;
+        for (int at = 0; at < outcomes.size(); at++) {
+            LogAnswers.Appended outcome = outcomes.get(at);
+            Optional<Long> index = outcome.index().or(outcome::conflictIndex);
+            if (index.isEmpty()) {
+                require(ifIndex.isPresent() && outcome.nextIndex().isPresent(), "an entry has no outcome");
+                require(chain.logs().find(log, member, entries.get(at).id()).isEmpty(), "the log has the entry");
+                continue;
+            }
+            require(index.get() > 0, "an index is not positive");
+            require(claims.put(index.get(), new Claim(entries.get(at), outcome)) == null, "two entries have one index");
+            if (outcome.isNew()) {
+                require(index.get() > newest && index.equals(ifIndex.or(() -> index)), "the order is wrong");
+                newest = index.get();
+            }
+        }
+        while (!claims.isEmpty()) {
+            proveLowest(claims, ifIndex);
+        }
+        last = newest;
+    }
+
+    /** Removes the claims that one receipt settles. */
+    private void proveLowest(NavigableMap<Long, Claim> claims, Optional<Long> ifIndex)
+            throws RpcErrorException, IOException, InterruptedException {
+        long first = claims.firstKey();
+        // The entries of other writers lie in between, and must not multiply the download.
+        long wanted = claims.headMap(first + 2L * claims.size(), true).lastKey() - first + 1;
+        List<LogEntry> page;
+        try {
+            page = pages.read(wanted, limit -> chain.logs().read(log, first, limit, Duration.ZERO))
+                    .entries();
+        } catch (RpcErrorException e) {
+            Collection<Claim> deleted =
+                    claims.headMap(OldestEntry.after(first, e)).values();
+            proveByTransactions(deleted, ifIndex);
+            deleted.clear();
+            return;
+        }
+        require(!page.isEmpty(), "the log ends before index " + first);
+        for (LogEntry found : page) {
+            Claim claim = claims.remove(found.index());
+            if (claim != null) {
+                require(
+                        matches(found, claim),
+                        "entry " + found.index() + " is not "
+                                + Quoted.of(claim.entry().id()));
+            }
+        }
+    }
+
+    /** In a conflict, the entry that has the id has other data. */
+    private boolean matches(LogEntry found, Claim claim) {
+        return found.member().equals(member)
+                && found.id().equals(Optional.of(claim.entry().id()))
+                && found.dataHex().equals(claim.entry().data())
+                        == claim.outcome().index().isPresent();
+    }
+
+    private void proveByTransactions(Collection<Claim> claims, Optional<Long> ifIndex)
+            throws RpcErrorException, IOException, InterruptedException {
+        Optional<Execution> known = Optional.empty();
+        for (Claim claim : claims) {
+            TransactionId id = claim.outcome().txId();
+            if (id.equals(new TransactionId(Hash.ZERO))) {
+                // log.md, Append: once the entry is deleted, a node sends a transaction for its repetition.
+                throw new IOException("the entry was deleted before it could be proven");
+            }
+            if (known.filter(earlier -> earlier.result().transaction().equals(id))
+                    .isEmpty()) {
+                known = Optional.of(Execution.ofNode(chain, id));
+            }
+            Execution done = known.orElseThrow();
+            NewEntry entry = claim.entry();
+            byte[] result = done.resultOf(
+                    LogCalls.append(log, entry.data(), Optional.of(entry.id()), ifIndex, conditions.ifRevision()),
+                    chain);
+            LogAnswers.Appended proven =
+                    LogAnswers.Appended.of(log, Execution.ofAppend(result), done.height(), id, true);
+            require(
+                    proven.index().equals(claim.outcome().index())
+                            && proven.conflictIndex().equals(claim.outcome().conflictIndex()),
+                    "its transaction has another result");
+        }
+    }
+
+    private void require(boolean holds, String otherwise) throws UnprovenException {
+        if (!holds) {
+            throw new UnprovenException("the node's answer to an append to " + log + " is false: " + otherwise);
+        }
+    }
+}

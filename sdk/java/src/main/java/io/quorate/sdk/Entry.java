@@ -1,0 +1,74 @@
+package io.quorate.sdk;
+
+import io.quorate.apps.log.client.LogEntry;
+import io.quorate.apps.log.client.LogPosition;
+import java.time.Instant;
+import java.util.Optional;
+
+/** An entry of a log, which a receipt has proven. Immutable. */
+public final class Entry {
+    private final LogEntry entry;
+    private final LogPosition position;
+
+    Entry(LogEntry entry, LogPosition position) {
+        this.entry = entry;
+        this.position = position;
+    }
+
+    /** Its place in the log, from 1. */
+    public long index() {
+        return entry.index();
+    }
+
+    /** A copy of its data. */
+    public byte[] data() {
+        return entry.dataHex().toBytes();
+    }
+
+    /** Its data as UTF-8, with U+FFFD in place of bytes that are not. */
+    public String text() {
+        return entry.data().orElseGet(entry.dataHex()::toText);
+    }
+
+    /** The id with which it was appended, if any. */
+    public Optional<String> id() {
+        return entry.id();
+    }
+
+    /** The member that has appended it. */
+    public String member() {
+        return entry.member();
+    }
+
+    /** The height of the block that has appended it. */
+    public long height() {
+        return entry.height().number();
+    }
+
+    /** The time of that block. */
+    public Instant time() {
+        return Instant.ofEpochMilli(entry.timeMillis().millis());
+    }
+
+    /** The position of a reader that has processed it. Store its {@code toString()}, which {@link LogPosition#parse} reads. */
+    public LogPosition position() {
+        return position;
+    }
+
+    /** Two entries are equal if they are the same entry of the same history. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Entry that && position.equals(that.position);
+    }
+
+    @Override
+    public int hashCode() {
+        return position.hashCode();
+    }
+
+    /** Leaves out the data, which may be long or secret. */
+    @Override
+    public String toString() {
+        return "entry " + index() + " by " + member() + ", " + entry.dataHex().length() + " bytes";
+    }
+}

@@ -1,0 +1,153 @@
+package io.quorate.sdk;
+
+import io.quorate.apps.log.client.AboutLog;
+import io.quorate.apps.log.client.AppendConditions;
+import io.quorate.apps.log.client.LogAnswers.ListedLog;
+import io.quorate.apps.log.client.LogPosition;
+import io.quorate.apps.log.client.NewEntry;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.Identifiers;
+import io.quorate.modules.log.LogCalls;
+import io.quorate.modules.log.LogNames;
+import io.quorate.protocol.types.Bytes;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A sequence of entries with the indexes 1, 2, 3 and so on, which all members see alike. Thread-safe.
+ *
+ * <p><b>Appends</b> return at once, unless the client's {@linkplain QuorateBuilder#bufferBytes buffer} is full. The client sends them in
+ * batches, in the order of the calls, and each gets into the log once, whatever nodes fail meanwhile. A future completes when its entry is
+ * proven to be in the log, or fails with an {@link AppendException}. Cancelling it does not withdraw the entry. Its callbacks run on the
+ * thread that sends, so they must not wait.
+ *
+ * <p>If an append fails, those that wait behind it fail too, unless the reason is a conflict of ids. If nobody has asked any of their futures
+ * for the outcome, the next append to the log throws a {@link QuorateException}, or else {@link Quorate#flush} or {@link Quorate#close} does.
+ */
+public final class Log {
+    private final Chain chain;
+    private final Producer producer;
+    private final String name;
+    private final AppendConditions conditions;
+
+    Log(Chain chain, Producer producer, String name, AppendConditions conditions) {
+        this.chain = chain;
+        this.producer = producer;
+        this.name = name;
+        this.conditions = conditions;
+    }
+
+    /** The log's full name. */
+    public String name() {
+        return name;
+    }
+
+    /** A view whose appends fail with the code {@code NO_SUCH_LOG} instead of creating the log, so that a misspelt name is noticed. */
+    public Log ifExists() {
+        return new Log(chain, producer, name, new AppendConditions(conditions.ifRevision(), true));
+    }
+
+    /** A view whose appends fail with the code {@code TERMS_CHANGED} unless the log's terms have this revision of {@link #details}. */
+    public Log ifRevision(long revision) {
+        if (LogNames.isShared(name) || revision < 1) {
+            throw new IllegalArgumentException(
+                    "only a log that is named MEMBER/NAME has a revision, which is at least 1");
+        }
+        return new Log(chain, producer, name, new AppendConditions(Optional.of(revision), conditions.ifExists()));
+    }
+
+    /** Appends up to 60 KiB under a new id. */
+    public CompletableFuture<Appended> append(byte[] data) {
+        return add(producer.newId(), false, data, Optional.empty(), Appended.class);
+    }
+
+    /** Like {@link #append(byte[])}, for text, which is stored as UTF-8. */
+    public CompletableFuture<Appended> append(String text) {
+        return append(utf8(text));
+    }
+
+    /**
+     * Appends an entry unless this member has done so before. Derive the id from the event, and a program that restarts can repeat its appends.
+     *
+     * @param id 1 to 64 bytes of UTF-8
+     */
+    public CompletableFuture<Appended> append(String id, byte[] data) {
+        return add(id, true, data, Optional.empty(), Appended.class);
+    }
+
+    /** Like {@link #append(String, byte[])}, for text, which is stored as UTF-8. */
+    public CompletableFuture<Appended> append(String id, String text) {
+        return append(id, utf8(text));
+    }
+
+    /** Like {@link #append(String, byte[])}, but only if the entry gets this index. Of several writers that ask for one index, one succeeds. */
+    public CompletableFuture<AppendOutcome> appendAt(long index, String id, byte[] data) {
+        return add(id, true, data, Optional.of(requireIndex(index)), AppendOutcome.class);
+    }
+
+    private static byte[] utf8(String text) {
+        return Encoding.utf8(Objects.requireNonNull(text, "text"));
+    }
+
+    private <T extends AppendOutcome> CompletableFuture<T> add(
+            String id, boolean isCallersId, byte[] data, Optional<Long> ifIndex, Class<T> type) {
+        NewEntry entry = new NewEntry(Objects.requireNonNull(id, "id"), Bytes.of(Objects.requireNonNull(data, "data")));
+        AppendFuture<T> future = new AppendFuture<>();
+        producer.add(new PendingAppend<>(name, conditions, entry, isCallersId, ifIndex, type, future));
+        return future;
+    }
+
+    /**
+     * Reads one entry. The result is empty if it is proven that the log ends before it.
+     *
+     * @throws GapException if the entry was deleted
+     */
+    public Optional<Entry> get(long index) {
+        return read(index, 1).stream().findFirst();
+    }
+
+    /**
+     * Reads consecutive entries. There may be fewer than the limit, but none only if it is proven that the log ends before {@code from}.
+     *
+     * @throws GapException if the first entry was deleted
+     */
+    public List<Entry> read(long from, int limit) {
+        if (limit < 1) {
+            throw new IllegalArgumentException("the limit is at least 1, not " + limit);
+        }
+        return follow(LogPosition.before(requireIndex(from)))
+                .poll(Duration.ZERO, Math.min(limit, AboutLog.MAX_ENTRIES));
+    }
+
+    private static long requireIndex(long index) {
+        if (index < 1) {
+            throw new IllegalArgumentException("an index is at least 1, not " + index);
+        }
+        return index;
+    }
+
+    /** The index of the entry that a member has appended with an id. The result is empty if it is proven that there is none. */
+    public Optional<Long> find(String member, String id) {
+        Identifiers.require("the name of a member", member);
+        LogCalls.requireId(id);
+        return chain.retries().read(() -> chain.logs().find(name, member, id));
+    }
+
+    /** The log's oldest and newest index, its writers and its terms. They are the node's word. */
+    public ListedLog details() {
+        return chain.retries().read(() -> chain.logs().get(name)).log();
+    }
+
+    /** A consumer that begins with the oldest entry that the log has at its first poll. */
+    public LogConsumer follow() {
+        return new LogConsumer(chain, name, LogPosition.before(1), true);
+    }
+
+    /** A consumer that begins after a position: that of an {@linkplain Entry#position entry}, or {@link LogPosition#before} an index. */
+    public LogConsumer follow(LogPosition after) {
+        return new LogConsumer(chain, name, Objects.requireNonNull(after, "after"), false);
+    }
+}

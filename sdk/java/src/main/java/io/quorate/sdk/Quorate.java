@@ -1,0 +1,81 @@
+package io.quorate.sdk;
+
+import io.quorate.apps.log.client.AppendConditions;
+import io.quorate.client.QuorateClient;
+import io.quorate.modules.log.LogNames;
+import io.quorate.protocol.types.Genesis;
+import java.util.Objects;
+
+/**
+ * A client of one chain. It is thread-safe, and a program needs only one.
+ *
+ * <pre>{@code
+ * try (Quorate quorate = Quorate.builder().urls("http://127.0.0.1:9944").developmentChain("local4").build()) {
+ *     Log log = quorate.log("@shared");
+ *     long index = log.append("order 17 placed").join().index();
+ *     System.out.println(log.get(index).orElseThrow().text());
+ * }
+ * }</pre>
+ *
+ * <p>Every call fails over between the nodes, and is repeated until the {@linkplain QuorateBuilder#timeout timeout} where that is safe and
+ * may help. It then throws a {@link QuorateException}. A wrong argument is an {@link IllegalArgumentException}, and nothing is sent.
+ */
+public final class Quorate implements AutoCloseable {
+    private final Chain chain;
+    private final Signing signing;
+    private final Producer producer;
+
+    Quorate(Chain chain, Signing signing, int bufferBytes) {
+        this.chain = chain;
+        this.signing = signing;
+        this.producer = new Producer(signing, bufferBytes);
+    }
+
+    /** Begins the settings of a new client. */
+    public static QuorateBuilder builder() {
+        return new QuorateBuilder();
+    }
+
+    /**
+     * A log of this chain, which need not exist yet. This sends nothing, and costs little.
+     *
+     * @param name {@code MEMBER/NAME}, or {@code @NAME} for a shared log
+     */
+    public Log log(String name) {
+        return new Log(chain, producer, LogNames.require(Objects.requireNonNull(name, "name")), AppendConditions.NONE);
+    }
+
+    /** The key-value store. */
+    public Store store() {
+        return new Store(chain, signing, chain.client(), chain.reader());
+    }
+
+    /** The genesis against which this client verifies. */
+    public Genesis genesis() {
+        return chain.genesis();
+    }
+
+    /** The underlying client, for any other method or transaction. It shares this one's sockets, but neither repeats calls nor verifies. */
+    public QuorateClient rpc() {
+        return chain.client();
+    }
+
+    /**
+     * Waits until all appends that have begun before this call have their outcome.
+     *
+     * @throws QuorateException if an append has failed, and nobody has asked its future for the outcome
+     * @throws IllegalStateException if it is called from the callback of an append
+     */
+    public void flush() {
+        producer.flush();
+    }
+
+    /**
+     * Refuses further appends, {@linkplain #flush flushes}, and then closes the client's sockets and ends its threads. The calls of other
+     * threads fail with the reason {@link QuorateException.Reason#CLOSED}.
+     */
+    @Override
+    public void close() {
+        producer.close(chain.client()::close);
+    }
+}

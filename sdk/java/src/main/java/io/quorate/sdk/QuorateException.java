@@ -1,0 +1,87 @@
+package io.quorate.sdk;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A call has failed, and the client has given up repeating it. The message says what to do, and holds no secret. */
+public sealed class QuorateException extends RuntimeException permits AppendException, GapException {
+    /** Why a call has failed. */
+    public enum Reason {
+        /** No node has ever answered this client. A URL or a setting of TLS is wrong, or no node is running. */
+        UNREACHABLE,
+        /** Until the timeout, the nodes were down, stale or overloaded, or the chain finalized nothing. */
+        UNAVAILABLE,
+        /** The token is missing or invalid, or does not allow the call. */
+        DENIED,
+        /** The nodes are on another chain than that of the genesis. */
+        WRONG_CHAIN,
+        /** The node or the chain has refused the call. {@link QuorateException#code} names the rule. */
+        REJECTED,
+        /** The member has already used the entry's id for other data. */
+        ID_CONFLICT,
+        /** Entries were deleted before they were read. The exception is a {@link GapException}. */
+        GAP,
+        /** The log is not the one from which the position was taken. */
+        HISTORY_CHANGED,
+        /** No node has proven its answer. */
+        UNPROVEN,
+        /** The client was closed. */
+        CLOSED,
+        /** The thread was interrupted. Its interrupt flag is set. */
+        INTERRUPTED
+    }
+
+    private final transient Failure failure;
+    private final boolean mayHaveTakenEffect;
+
+    QuorateException(Failure failure, boolean mayHaveTakenEffect, @Nullable Throwable cause) {
+        this(failure, mayHaveTakenEffect, cause, true);
+    }
+
+    QuorateException(Failure failure, boolean mayHaveTakenEffect, @Nullable Throwable cause, boolean hasStackTrace) {
+        super(
+                failure.message() + (mayHaveTakenEffect ? "; the write may have taken effect, or still may" : ""),
+                cause,
+                true,
+                hasStackTrace);
+        this.failure = failure;
+        this.mayHaveTakenEffect = mayHaveTakenEffect;
+    }
+
+    /** Why the call has failed. */
+    public Reason reason() {
+        return failure.reason();
+    }
+
+    /** Whether the call was a write that may have happened, or still may. If this is false, it has not and never will. */
+    public boolean mayHaveTakenEffect() {
+        return mayHaveTakenEffect;
+    }
+
+    /** Whether the same call may succeed later, and repeating it cannot apply a write twice. */
+    public boolean isRetryable() {
+        return failure.mayPass() && !mayHaveTakenEffect;
+    }
+
+    /** How long to wait before a retry, if a node has said so. */
+    public Optional<Duration> retryAfter() {
+        return failure.retryAfter();
+    }
+
+    /** The nodes that the last attempt has tried. There is none if the client has sent nothing. */
+    public List<URI> nodes() {
+        return failure.nodes();
+    }
+
+    /** The stable name of the rule that has refused the call, such as {@code STATE_QUOTA_EXCEEDED}. The manual's errors.md lists them. */
+    public Optional<String> code() {
+        return failure.code();
+    }
+
+    Failure failure() {
+        return failure;
+    }
+}

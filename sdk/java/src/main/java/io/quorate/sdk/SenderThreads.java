@@ -1,0 +1,46 @@
+package io.quorate.sdk;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The threads of a {@link Producer}, which limits their number. They are no daemons, so a program that ends without closing its client still
+ * sends its entries. They end after a second without work. Thread-safe.
+ */
+final class SenderThreads {
+    private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    private final ExecutorService pool =
+            new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), this::create);
+
+    private Thread create(Runnable work) {
+        threads.removeIf(earlier -> earlier.getState() == Thread.State.TERMINATED);
+        Thread thread = new Thread(work, "quorate-client-producer");
+        thread.setDaemon(false);
+        threads.add(thread);
+        return thread;
+    }
+
+    void run(Runnable task) {
+        pool.execute(task);
+    }
+
+    boolean includeCurrent() {
+        return threads.contains(Thread.currentThread());
+    }
+
+    /** Waits until all have ended, unless this thread is interrupted. */
+    void stop() {
+        pool.shutdown();
+        try {
+            for (Thread thread : threads) {
+                thread.join();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

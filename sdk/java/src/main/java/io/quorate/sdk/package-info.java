@@ -1,0 +1,13 @@
+/**
+ * The Java client for services. Begin with {@link io.quorate.sdk.Quorate}. Entries, values and the outcomes of writes are proven against
+ * the chain's genesis before a method returns them.
+ *
+ * <pre>
+ *   Log.append -> Producer -> Appender (signed by NodeSigning or KeySigning) -> Retries -> RpcConnection
+ *   Log.follow -> LogConsumer -> LogCursor -> Retries -> VerifyingReader
+ * </pre>
+ *
+ * <p>See docs/build/client.md. May depend on the client libraries of the platform and of all applications, and on SLF4J's interface.
+ */
+@org.jspecify.annotations.NullMarked
+package io.quorate.sdk;

@@ -1,0 +1,113 @@
+package io.quorate.sdk;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.quorate.sdk.QuorateException.Reason;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** The test plays the node on a plain socket, to see the client close it. All tests of this module close their clients. */
+class ClosingTest {
+    private static final String REFUSAL = "{\"error\":{\"code\":-32007}}";
+
+    @AutoClose
+    private final ServerSocket node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+
+    ClosingTest() throws IOException {}
+
+    private Quorate client() {
+        return Quorate.builder()
+                .urls("http://127.0.0.1:" + node.getLocalPort())
+                .developmentChain("dev")
+                .timeout(Duration.ofDays(365))
+                .build();
+    }
+
+    @AfterEach
+    void noThreadIsLeft() {
+        assertThat(Thread.getAllStackTraces().keySet().stream().map(Thread::getName))
+                .noneMatch(name -> name.startsWith("quorate"));
+    }
+
+    private static Reason reasonOf(CompletableFuture<?> call) {
+        return ((QuorateException) catchThrowableOfType(CompletionException.class, call::join)
+                        .getCause())
+                .reason();
+    }
+
+    private Socket acceptRequest() throws IOException {
+        Socket connection = node.accept();
+        assertThat(connection.getInputStream().read()).isEqualTo('P');
+        return connection;
+    }
+
+    private static void refuse(Socket connection) throws IOException {
+        connection
+                .getOutputStream()
+                .write(("HTTP/1.1 200 OK\r\nContent-Length: " + REFUSAL.length() + "\r\n\r\n" + REFUSAL)
+                        .getBytes(UTF_8));
+    }
+
+    /** Reading returns only at the end of the stream. */
+    private static void assertClosedByClient(Socket connection) throws IOException {
+        connection.setSoTimeout(20_000); // below the time for which a client keeps an idle connection
+        assertThat(connection.getInputStream().readAllBytes()).isNotEmpty();
+    }
+
+    @Test
+    void shortLivedClientsLeaveNoSocket() throws IOException {
+        for (int client = 0; client < 20; client++) {
+            Quorate quorate = client();
+            CompletableFuture<Appended> append = quorate.log("@shared").append("a");
+            try (Socket connection = acceptRequest()) {
+                refuse(connection);
+                assertThat(reasonOf(append)).isEqualTo(Reason.DENIED);
+                quorate.close();
+                assertClosedByClient(connection);
+            }
+        }
+    }
+
+    @Test
+    void closingEndsTheCallsOfOtherThreadsAndRefusesLaterOnes() throws IOException {
+        Quorate quorate = client();
+        Log log = quorate.log("@shared");
+        CompletableFuture<?> poll =
+                CompletableFuture.runAsync(() -> log.follow().poll(Duration.ofDays(1)));
+        try (Socket connection = acceptRequest()) {
+            quorate.close();
+
+            assertThat(reasonOf(poll)).isEqualTo(Reason.CLOSED);
+            assertClosedByClient(connection);
+        }
+        assertThat(Stream.<Runnable>of(() -> log.append("a"), () -> log.get(1))
+                        .map(call -> catchThrowableOfType(QuorateException.class, call::run)
+                                .reason()))
+                .containsOnly(Reason.CLOSED);
+        quorate.close();
+    }
+
+    @Test
+    void closingReportsAFailureThatNobodyHasLookedAt() throws IOException {
+        Quorate quorate = client();
+        quorate.log("@shared").append("order-17", "a");
+        try (Socket connection = acceptRequest()) {
+            refuse(connection);
+
+            QuorateException failure = catchThrowableOfType(QuorateException.class, quorate::close);
+            assertThat(failure).hasMessageContaining("entry \"order-17\" of @shared");
+            assertThat(failure.reason()).isEqualTo(Reason.DENIED);
+        }
+    }
+}

@@ -107,6 +107,8 @@ class DevelopmentChainTest {
                 InProcessCluster.in(directory).developmentChain("local4").start()) {
             String equivocate = "equivocate --peer " + cluster.node("bob").address() + " --rpc "
                     + cluster.node("charlie").rpcUrl();
+            assertThat(error("equivocate --dave --chain local4 --rpc http://127.0.0.1:19944"))
+                    .contains("pass --peer");
             assertThat(error(equivocate + " --eve --chain local4")).contains("eve is not an active validator");
             assertThat(error(equivocate + " --dave --chain local")).contains("different chains", "check --chain");
 

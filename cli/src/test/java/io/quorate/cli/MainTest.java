@@ -67,6 +67,9 @@ class MainTest {
         kv put a b --passphrase-file p     | --trusted and --passphrase-file require --key-file FILE
         kv put a b --key-file none.json         | --key-file none.json: no such key file (the name must end in .json)
         devnet --validators 0              | --validators 0: must be between 1 and 50
+        devnet --rpc-port 65333            | --rpc-port 65333: must be between 1 and 65332; or pass --free-ports
+        devnet --rpc-port 1 --free-ports   | --free-ports cannot be combined with --rpc-port
+        devnet --write-profiles pom.xml    | --write-profiles pom.xml: the file exists; name a new one, or delete it if a devnet that was killed has left it behind
         """)
     void aWrongOptionIsReportedInOneLineWithTheFix(String line, String message) {
         CommandResult commandResult = run(line.split(" "));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
+import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.About;
@@ -54,6 +55,14 @@ public record DemoNode(ValidatorProcess process, Terminal terminal) {
     public Height awaitNewBlock() throws InterruptedException {
         Height before = await("consensus.state", () -> Optional.of(height()));
         return await("finalizing a block", () -> Optional.of(height()).filter(before::isBefore));
+    }
+
+    /** Waits until the node signs, and sees blocks become final. */
+    void awaitTakingWrites() throws InterruptedException {
+        await(
+                "being ready for writes",
+                () -> Optional.of(process.client().tryCall("consensus.health", Json.object(), Health.class))
+                        .filter(health -> health.ready() && health.finalizing()));
     }
 
     private Height height() throws RpcErrorException, IOException, InterruptedException {

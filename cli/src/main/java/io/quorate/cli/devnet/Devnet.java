@@ -7,6 +7,7 @@ import io.quorate.cli.options.NewModuleOptions;
 import io.quorate.cli.options.SchemeOption;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Draft;
+import io.quorate.cli.terminal.Scratch;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyEntry;
@@ -26,32 +27,40 @@ import io.quorate.node.memory.MemoryBudget;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Runs the validators of a development network as child processes. */
 final class Devnet implements Demonstration.Companions, AutoCloseable {
     private static final Columns PROCESSES = new Columns("  %-9s process %d, RPC %s, metrics %s");
 
-    static final int FIRST_PORT = 30_333;
-    private static final int FIRST_RPC_PORT = 9_944;
-
     private final Terminal terminal;
     private final Path directory;
     private final boolean temporary;
     private final SignatureScheme votes;
     private final NewModuleOptions modules;
+    private final Optional<DevnetProfiles> profiles;
     private final List<ValidatorProcess> validators = new ArrayList<>();
     private final List<DevnetProcess> companions = new ArrayList<>();
+    private final List<Path> pidFiles = new ArrayList<>();
     private final FreePorts ports = new FreePorts();
     private boolean closed;
 
-    Devnet(Terminal terminal, Path directory, boolean temporary, SignatureScheme votes, NewModuleOptions modules) {
+    Devnet(
+            Terminal terminal,
+            Path directory,
+            boolean temporary,
+            SignatureScheme votes,
+            NewModuleOptions modules,
+            Optional<DevnetProfiles> profiles) {
+        this.profiles = profiles;
         this.modules = modules;
         this.terminal = terminal;
         this.directory = directory;
@@ -90,7 +99,10 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
     }
 
     /** Starts all validators with these further options, and returns their genesis when each of them answers. */
-    Genesis start(int count, List<String> options) throws InterruptedException {
+    Genesis start(int count, DevnetPorts choice, List<String> options) throws InterruptedException {
+        List<DevnetPorts.OfValidator> reserved = IntStream.range(0, count)
+                .mapToObj(index -> choice.reserve(index, ports))
+                .toList();
         terminal.print("Starting " + count + (count == 1 ? " validator" : " validators") + "; data and logs are in "
                 + directory + (temporary ? ", deleted on exit (unless --keep is set)" : ""));
         List<Identity> identities = new ArrayList<>();
@@ -104,7 +116,8 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
                 .toList();
         MemoryBudget memory = MemoryBudget.byDefault(MachineMemory.read(), count);
         for (Identity identity : identities) {
-            ValidatorProcess.Ports own = new ValidatorProcess.Ports(ports.from(FIRST_PORT), ports.from(FIRST_RPC_PORT));
+            DevnetPorts.OfValidator own = reserved.get(validators.size());
+            forgetPeers(identity.name());
             Optional<String> bootnode = validators.isEmpty()
                     ? Optional.empty()
                     : Optional.of(bootnode().toString());
@@ -126,17 +139,41 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
         }
         for (ValidatorProcess validator : validators) {
             validator.awaitReady(terminal);
+            writePid(validator);
             PROCESSES.print(terminal, validator.name(), validator.pid(), validator.rpcUrl(), validator.metricsUrl());
         }
-        if (!validators.get(0).rpcUrl().endsWith(":" + FIRST_RPC_PORT)) {
-            terminal.print(
-                    "Port " + FIRST_RPC_PORT + " is in use: pass --rpc to commands, or they reach another process.");
+        if (!choice.isDefault()) {
+            terminal.print("Commands need --rpc " + validators.get(0).rpcUrl() + ", and further nodes --bootnodes "
+                    + bootnode());
         }
         Tolerance tolerance = Tolerance.of(genesis.validators());
         terminal.print("Crash faults tolerated: " + tolerance.crashes() + ". Byzantine faults tolerated: "
                 + tolerance.byzantine() + ". Commands that verify need --chain " + chain);
+        if (profiles.isPresent()) {
+            for (ValidatorProcess validator : validators) {
+                new DemoNode(validator, terminal).awaitTakingWrites();
+            }
+            profiles.get().publish(validators(), chain);
+        }
         terminal.print("");
         return genesis;
+    }
+
+    /**
+     * Another devnet may listen by now at the addresses of an earlier run. It has the same keys, so the validators would
+     * accept it, and slash each other.
+     */
+    private void forgetPeers(String name) {
+        Path known = directory.resolve(name).resolve("net").resolve("peers");
+        FileErrors.explain("cannot delete " + known, () -> Files.deleteIfExists(known));
+    }
+
+    private synchronized void writePid(ValidatorProcess validator) {
+        if (!closed) {
+            Path file = directory.resolve(validator.name() + ".pid");
+            byte[] line = (validator.pid() + "\n").getBytes(StandardCharsets.UTF_8);
+            pidFiles.add(FileErrors.explain("cannot write " + file, () -> Draft.replace(file, line)));
+        }
     }
 
     @Override
@@ -171,11 +208,10 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
                 (purpose, scheme) -> keystore.loadOrGenerate(purpose.id(), purpose, scheme, Optional.empty());
         NodeKeySet keys = NodeKeySet.of(votes, true, stored);
         Genesis.Member member = DevelopmentMembers.of(name, stored.apply(KeyPurpose.OWNER, votes.newest()), keys);
-        // Without a port, this validator might take the metrics port of alice, who starts at the same time.
         return new Identity(
                 name,
                 member,
-                List.of("--name", name, "--owner", member.account().toHex(), "--prometheus-port", "0"));
+                List.of("--name", name, "--owner", member.account().toHex()));
     }
 
     /** A built-in chain if one has this scheme and this number of validators, otherwise a new genesis file. */
@@ -247,19 +283,24 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
             }
             closed = true;
         }
+        profiles.ifPresent(DevnetProfiles::withdraw);
         // The user may want the log of a process that exited unexpectedly.
         boolean delete = temporary
                 && validators.stream().allMatch(ValidatorProcess::isAlive)
                 && companions.stream().noneMatch(DevnetProcess::hasFailed);
         stop(companions);
         stop(validators.stream().map(ValidatorProcess::child).toList());
+        pidFiles.forEach(Scratch::delete);
         ports.close();
         if (delete) {
             delete();
         }
         // Ctrl-C also ends the reader of a pipe, which is no failure.
-        terminal.out()
-                .println("All validators have stopped" + (delete ? "." : "; data and logs are in " + directory + "."));
+        if (!validators.isEmpty()) {
+            terminal.out()
+                    .println("All validators have stopped"
+                            + (delete ? "." : "; data and logs are in " + directory + "."));
+        }
     }
 
     private static void stop(List<DevnetProcess> processes) {

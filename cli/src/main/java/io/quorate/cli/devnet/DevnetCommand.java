@@ -42,6 +42,7 @@ import picocli.CommandLine.TypeConversionException;
             "Examples:",
             "  quorate devnet",
             "  quorate devnet --validators 3 --demo none",
+            "  quorate devnet --demo none --free-ports --write-profiles devnet.toml",
             "  quorate devnet --scheme ed25519+ml-dsa-65"
         })
 public final class DevnetCommand implements Callable<Integer> {
@@ -73,6 +74,16 @@ public final class DevnetCommand implements Callable<Integer> {
 
     @Option(names = "--exit-after-demo", description = "Exit when the demonstration has ended.")
     private boolean exitAfterDemo;
+
+    @Mixin
+    private final DevnetPorts ports = new DevnetPorts();
+
+    @Option(
+            names = "--write-profiles",
+            paramLabel = "FILE",
+            description = "Create this file, with a client profile for each member, once all validators take writes."
+                    + " It must not exist, and is deleted on exit.")
+    private Optional<Path> profilesFile = Optional.empty();
 
     @Mixin
     private SchemeOption votes = new SchemeOption();
@@ -125,19 +136,21 @@ public final class DevnetCommand implements Callable<Integer> {
         if (keep && basePath.isPresent()) {
             throw OperatorException.usage("--keep cannot be combined with --base-path, which is never deleted");
         }
+        ports.check(count);
         SignatureScheme scheme = votes.scheme();
         String name = demonstrationName();
         Optional<Demonstration> chosen = named(Optional.of(name)).stream().findFirst();
         List<String> members = IntStream.range(0, count).mapToObj(Devnet::name).toList();
         chosen.ifPresent(demonstration -> modules.addDefaults(demonstration.prepare(members)));
         modules.check("devnet");
+        Optional<DevnetProfiles> profiles = profilesFile.map(file -> new DevnetProfiles(terminal, file));
         Path directory = directory();
-        Devnet devnet = new Devnet(terminal, directory, basePath.isEmpty() && !keep, scheme, modules);
+        Devnet devnet = new Devnet(terminal, directory, basePath.isEmpty() && !keep, scheme, modules, profiles);
         Thread stopper = new Thread(devnet::close, "devnet-stop");
         Runtime.getRuntime().addShutdownHook(stopper);
         try (devnet) {
-            Genesis genesis =
-                    devnet.start(count, chosen.map(Demonstration::nodeOptions).orElse(List.of()));
+            Genesis genesis = devnet.start(
+                    count, ports, chosen.map(Demonstration::nodeOptions).orElse(List.of()));
             List<DemoNode> nodes = devnet.validators().stream()
                     .map(validator -> new DemoNode(validator, terminal))
                     .toList();

@@ -36,7 +36,7 @@ public final class EquivocateCommand implements Callable<Integer> {
             names = "--peer",
             paramLabel = "ADDR",
             description = "The node that receives the votes, written as for --bootnodes. Default: alice's node on port "
-                    + Devnet.FIRST_PORT + " of this machine.")
+                    + DevnetPorts.FIRST_PEER_PORT + " of this machine, if the network has the default ports.")
     private Optional<String> peer = Optional.empty();
 
     @Mixin
@@ -65,7 +65,13 @@ public final class EquivocateCommand implements Callable<Integer> {
 
     private Multiaddr address() {
         if (peer.isEmpty()) {
-            return Devnet.aliceAt(Devnet.FIRST_PORT);
+            // Devnets share their keys, so the one at the default ports would accept votes meant for another.
+            int index = node.client().connection().url().getPort() - DevnetPorts.FIRST_RPC_PORT;
+            if (index < 0 || index >= DevelopmentKeys.values().length) {
+                throw OperatorException.usage("the node at " + node.client().shown() + " has other ports than the"
+                        + " default ones: pass --peer with the address that its devnet prints after --bootnodes");
+            }
+            return Devnet.aliceAt(DevnetPorts.FIRST_PEER_PORT);
         }
         Multiaddr address = OperatorException.check("--peer: ", () -> Multiaddr.parse(peer.orElseThrow()));
         if (address.peer().isEmpty()) {

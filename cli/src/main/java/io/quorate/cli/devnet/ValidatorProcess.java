@@ -22,15 +22,12 @@ public final class ValidatorProcess {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final Pattern METRICS = Pattern.compile("serving metrics on http://(\\S+)/metrics");
 
-    /** Excludes the metrics port, which a node chooses and logs. */
-    record Ports(int peers, int rpc) {}
-
     private final DevnetProcess process;
-    private final Ports ports;
+    private final DevnetPorts.OfValidator ports;
     private final RpcClient client;
     private String metricsAddress = "";
 
-    private ValidatorProcess(DevnetProcess process, Ports ports) {
+    private ValidatorProcess(DevnetProcess process, DevnetPorts.OfValidator ports) {
         this.process = process;
         this.ports = ports;
         this.client = RpcClient.at(url(ports.rpc()));
@@ -46,7 +43,7 @@ public final class ValidatorProcess {
             List<String> identity,
             String name,
             String chain,
-            Ports ports,
+            DevnetPorts.OfValidator ports,
             Optional<String> bootnode,
             MemoryBudget memory) {
         List<String> command = new ArrayList<>(List.of("node"));
@@ -55,6 +52,7 @@ public final class ValidatorProcess {
         command.addAll(List.of("--base-path", directory.resolve(name).toString()));
         command.addAll(List.of("--listen-addr", "127.0.0.1", "--port", String.valueOf(ports.peers())));
         command.addAll(List.of("--rpc-port", String.valueOf(ports.rpc())));
+        ports.metrics().ifPresent(port -> command.addAll(List.of("--prometheus-port", String.valueOf(port))));
         bootnode.ifPresent(address -> command.addAll(List.of("--bootnodes", address)));
         List<String> javaOptions = memory.javaOptions(DevnetProcess.inheritedOptions());
         return new ValidatorProcess(DevnetProcess.start(directory, name, javaOptions, command), ports);

@@ -140,7 +140,8 @@ class DistributionTest {
                     .orElseThrow();
             String java =
                     Path.of(System.getProperty("java.home"), "bin", "java").toString();
-            List<String> devnet = List.of("devnet", "--validators", "1", "--exit-after-demo", "--base-path");
+            List<String> devnet =
+                    List.of("devnet", "--free-ports", "--validators", "1", "--exit-after-demo", "--base-path");
             List<String> command = new ArrayList<>(List.of(java, "-cp", jar.toString(), "io.quorate.dist.Main"));
             command.addAll(devnet);
             command.add(home.resolve("validators").toString());

@@ -13,6 +13,7 @@ import io.quorate.system.support.Rpc;
 import io.quorate.system.support.Walkthrough;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ class DevnetTest {
     private Path directory = Path.of("");
 
     private NodeProcess start(String... more) throws IOException {
-        List<String> words = new ArrayList<>(List.of("devnet"));
+        List<String> words = new ArrayList<>(List.of("devnet", "--free-ports"));
         words.addAll(List.of(more));
         return NodeProcess.start(directory, "devnet", words);
     }
@@ -191,6 +192,62 @@ class DevnetTest {
                 assertThat(kept.resolve("bob")).doesNotExist();
             }
         }
+    }
+
+    /** The first base path has been used before, so its nodes have known other addresses. */
+    @Test
+    void twoDevnetsRunSideBySideAndOneGoesOnWithoutAValidator() throws Exception {
+        try (NodeProcess earlier = forTest("one", "--validators=3", "--exit-after-demo")) {
+            assertThat(earlier.awaitEnd()).as(earlier.toString()).isZero();
+        }
+        assertThat(directory.resolve("one.toml")).doesNotExist();
+        try (NodeProcess one = forTest("one");
+                NodeProcess two = forTest("two", "--validators=3")) {
+            Await.until(
+                    "both files of profiles",
+                    () -> one + "\n" + two,
+                    () -> Files.exists(directory.resolve("one.toml")) && Files.exists(directory.resolve("two.toml")));
+
+            assertThat(output("one", "log append @shared first")).contains("appended entry 1 ");
+            assertThat(output("two", "log append @shared other --profile charlie"))
+                    .contains("appended entry 1 ");
+            assertThat(output("two", "profile list")).containsSubsequence("alice", rpc(two), "(default)", "bob");
+
+            long alice = Long.parseLong(
+                    Files.readString(directory.resolve("one/alice.pid")).strip());
+            assertThat(alice).isEqualTo(children(one).get(0));
+            ProcessHandle.of(alice).orElseThrow().destroyForcibly();
+            Await.until("the report", one::toString, () -> one.out().contains("alice stopped with exit status 137"));
+            assertThat(output("one", "log append @shared second --profile bob")).contains("appended entry 2 ");
+            new Rpc(URI.create(rpc(two)).getPort()).assertNobodyIsPunished();
+
+            output("two", "profile set mine --chain dev");
+            for (NodeProcess devnet : List.of(one, two)) {
+                devnet.requestStop();
+                assertThat(devnet.awaitEnd()).as(devnet.toString()).isEqualTo(TERMINATED);
+                assertThat(children(devnet)).noneMatch(DevnetTest::isAlive);
+            }
+            assertThat(directory.resolve("one.toml")).doesNotExist();
+            assertThat(directory.resolve("one/bob.pid")).doesNotExist();
+            assertThat(directory.resolve("two.toml")).content().contains("[profiles.mine]");
+        }
+    }
+
+    private NodeProcess forTest(String name, String... more) throws IOException {
+        Path base = directory.resolve(name);
+        List<String> words = new ArrayList<>(List.of(
+                "devnet", "--demo=none", "--free-ports", "--base-path=" + base, "--write-profiles=" + base + ".toml"));
+        words.addAll(List.of(more));
+        return NodeProcess.start(directory, name + more.length, words);
+    }
+
+    /** Runs a command with the profiles of a devnet. */
+    private String output(String devnet, String line) {
+        Map<String, String> environment = Map.of(
+                "QUORATE_CLIENT_CONFIG", directory.resolve(devnet + ".toml").toString());
+        CommandResult result = CommandResult.of((config, keys, reload) -> {}, environment, false, line.split(" "));
+        assertThat(result.status()).as(result.toString()).isZero();
+        return result.out();
     }
 
     @Test

@@ -31,7 +31,7 @@ class OtherDistributionsTest {
         Path jar = withoutApplications();
 
         assertThat(run(jar, "--help")).contains("  kv ").doesNotContain("  vote ", "  approve ", "  gate ");
-        assertThat(run(jar, "devnet --exit-after-demo"))
+        assertThat(run(jar, "devnet --free-ports --exit-after-demo"))
                 .containsSubsequence("signed by", "dave loses 5 of 100", "go on without dave");
     }
 

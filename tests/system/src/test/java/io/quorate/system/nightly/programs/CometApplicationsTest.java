@@ -126,7 +126,12 @@ class CometApplicationsTest {
         NodeProcess devnet = closeLater(NodeProcess.start(
                 directory,
                 "devnet",
-                List.of("devnet", "--validators=1", "--abci-port=" + TestPorts.free(), "--abci=" + serveKvstore())));
+                List.of(
+                        "devnet",
+                        "--free-ports",
+                        "--validators=1",
+                        "--abci-port=" + TestPorts.free(),
+                        "--abci=" + serveKvstore())));
         Matcher hint = Pattern.compile("curl http://127.0.0.1:(\\d+)/").matcher("");
         Await.until(
                 "the adapter's address",

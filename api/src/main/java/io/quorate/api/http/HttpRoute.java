@@ -36,7 +36,7 @@ public final class HttpRoute {
     /** Chooses the way by the variables {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}. */
     public HttpRoute(URI url, Map<String, String> environment) {
         this.url = URI.create(url.toASCIIString());
-        this.proxy = ProxyVariable.of(url, environment);
+        this.proxy = ProxyVariable.of(url, port(), environment);
     }
 
     /** A connection that is not bound to a socket yet, and that limits the headers of responses. */

@@ -1,5 +1,6 @@
 package io.quorate.api.http;
 
+import io.quorate.api.text.QuotedName;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,9 @@ final class ProxyVariable {
     private final String name;
     private final Optional<Address> address;
 
+    /** What to say if there is no address. */
+    private final String problem;
+
     /** Where the proxy listens, and the value of the header {@code Proxy-Authorization}. */
     record Address(String host, int port, Optional<String> authorization) {
         @Override
@@ -30,22 +34,41 @@ final class ProxyVariable {
         }
     }
 
-    private ProxyVariable(String name, String value) {
+    private ProxyVariable(String name, Optional<Address> address, String problem) {
         this.name = name;
-        this.address = parse(value);
+        this.address = address;
+        this.problem = problem;
     }
 
     /** The variable that applies to a URL; empty if the connection is direct. */
-    static Optional<ProxyVariable> of(URI url, Map<String, String> environment) {
+    static Optional<ProxyVariable> of(URI url, int port, Map<String, String> environment) {
         Optional<String> name = nameOf(url.getScheme() + "_proxy", environment);
         if (name.isEmpty()) {
             return Optional.empty();
         }
-        String exceptions =
-                environment.getOrDefault(nameOf("no_proxy", environment).orElse("no_proxy"), "");
-        return NoProxy.covers(exceptions, url.getHost())
-                ? Optional.empty()
-                : Optional.of(new ProxyVariable(name.get(), environment.getOrDefault(name.get(), "")));
+        String listName = nameOf("no_proxy", environment).orElse("no_proxy");
+        NoProxy exceptions = new NoProxy(environment.getOrDefault(listName, ""));
+        if (exceptions.covers(url.getHost(), port)) {
+            return Optional.empty();
+        }
+        // Such an entry may be meant for this server, whose token the proxy must then not see.
+        return Optional.of(exceptions
+                .unusableEntry()
+                .map(entry -> new ProxyVariable(
+                        name.get(),
+                        Optional.empty(),
+                        listName + " has the entry \"" + QuotedName.shown(entry)
+                                + "\", which is not a name, an IP address or a range such as 10.0.0.0/8: correct or"
+                                + " remove it"))
+                .orElseGet(() -> withValue(
+                        name.get(), environment.getOrDefault(name.get(), "").strip())));
+    }
+
+    private static ProxyVariable withValue(String name, String value) {
+        String problem = value.matches("(?is)socks\\w*://.*")
+                ? " names a SOCKS proxy, which is not supported: name an HTTP proxy, or add the server to NO_PROXY"
+                : " does not have the form http://[USER:PASSWORD@]HOST:PORT";
+        return new ProxyVariable(name, parse(value), name + problem);
     }
 
     /** The lower-case form takes precedence, and an empty variable counts as unset. */
@@ -59,20 +82,26 @@ final class ProxyVariable {
     }
 
     private static Optional<Address> parse(String value) {
-        Matcher parts = VALUE.matcher(value.strip());
-        if (!parts.matches()) {
+        Matcher parts = VALUE.matcher(value);
+        if (!parts.matches() || isMalformedIpv6(parts.group("host"))) {
             return Optional.empty();
         }
         int port = parts.group("port") == null ? DEFAULT_PORT : Integer.parseInt(parts.group("port"));
         try {
             Optional<String> authorization =
                     Optional.ofNullable(parts.group("user")).map(ProxyVariable::basic);
-            return port > 65_535
+            return port < 1 || port > 65_535
                     ? Optional.empty()
                     : Optional.of(new Address(parts.group("host"), port, authorization));
         } catch (IllegalArgumentException e) {
             return Optional.empty(); // a percent sign that begins no escape
         }
+    }
+
+    private static boolean isMalformedIpv6(String host) {
+        return host.startsWith("[")
+                && (!host.contains(":")
+                        || NoProxy.address(host.substring(1, host.length() - 1)).isEmpty());
     }
 
     private static String basic(String user) {
@@ -85,7 +114,7 @@ final class ProxyVariable {
     /** A value that cannot be used is an error, because a direct connection might break the site's rules. */
     Address address() throws ProxyException {
         if (address.isEmpty()) {
-            throw new ProxyException(name + " does not have the form http://[USER:PASSWORD@]HOST:PORT", true);
+            throw new ProxyException(problem, true);
         }
         return address.get();
     }

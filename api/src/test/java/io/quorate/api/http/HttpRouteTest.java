@@ -2,14 +2,21 @@ package io.quorate.api.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThatCode;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,10 +61,23 @@ class HttpRouteTest {
             node.example.org      | *.example.org       | true
             badexample.org        | example.org,,       | false
             10.1.2.3              | 10.1.2.3            | true
-            10.1.2.3              | 2.3                 | false
+            10.1.2.3              | 1.2.3.10            | false
             10.1.255.3            | 10.1.128.0/17       | true
             10.1.127.3            | 10.1.128.0/17       | false
-            10.1.2.3              | 10.1.2.3/33,::/0,1/ | false
+            10.1.2.3              | ::/0                | false
+            10.1.2.3              | 0.0.0.0/0           | true
+            010.1.2.3             | 10.0.0.0/8          | true
+            10.1.2.3              | ::ffff:10.0.0.0/104 | true
+            [::ffff:10.1.2.3]     | 10.0.0.0/8          | true
+            10.1.2.3              | 10.1.2.3:9944       | true
+            10.1.2.3              | 10.1.2.3:80         | false
+            node.example.org      | example.org:9944    | true
+            [FD00:0::5]           | fd00::5             | true
+            [fd00::5]             | [fd00::5]:9944      | true
+            [fd00::5]             | [fd00::]/64         | true
+            [fd00::5]             | fd00::4/128         | false
+            [fe80::5%25lan7]      | fe80::/10           | true
+            10.1.2.3              | 192.168.*,10.1.2.3  | true
             [fd00::5]             | fd00::/8            | true
             [fe00::5]             | fd00::/8,host:80    | false
             """)
@@ -68,7 +88,8 @@ class HttpRouteTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"socks5://me:secret@a:1", "https://a:1", "me:secret%@a:1", "a:70000", "me:secret"})
+    @ValueSource(
+            strings = {"https://a:1", "me:secret%@a:1", "a:70000", "a:0", "me:secret", "::1:3128", "[:::]:1", "[1.2]"})
     void anUnusableValueIsAnErrorThatDoesNotRepeatIt(String value) throws IOException {
         HttpRoute route = route("https://node.example.org", Map.of("HTTPS_PROXY", value));
 
@@ -77,6 +98,75 @@ class HttpRouteTest {
                     .hasMessage("HTTPS_PROXY does not have the form http://[USER:PASSWORD@]HOST:PORT");
         }
         assertThat(route.proxy()).contains("the proxy (HTTPS_PROXY)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"socks5://me:secret@a:1", "SOCKS5H://[::1]:1", "socks://a"})
+    void aSocksProxyIsNamedAsUnsupportedUnlessItIsBypassed(String value) {
+        Map<String, String> environment = Map.of("HTTP_PROXY", value, "NO_PROXY", "10.0.0.0/8");
+
+        assertThatThrownBy(route("http://node.example.org", environment)::resolve)
+                .isInstanceOfSatisfying(
+                        ProxyException.class, e -> assertThat(e.isPermanent()).isTrue())
+                .hasMessage("HTTP_PROXY names a SOCKS proxy, which is not supported: name an HTTP proxy, or add the"
+                        + " server to NO_PROXY");
+        assertThat(route("http://10.1.2.3", environment).proxy()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "10.1.2.3/33",
+                "10.0.0.0/255.0.0.0",
+                "10.1/16",
+                "10.1.",
+                "10.*",
+                "fd00::/129",
+                "fd00:::1",
+                "http://10.1.2.3",
+                "a;10.1.2.3",
+                "10.1.2.3:"
+            })
+    void nothingGoesToTheProxyIfAnEntryOfNoProxyCannotBeUnderstood(String entry) {
+        HttpRoute route = route("http://10.1.2.3", Map.of("HTTP_PROXY", "a:1", "no_proxy", "example.org," + entry));
+
+        assertThatThrownBy(route::resolve)
+                .isInstanceOfSatisfying(
+                        ProxyException.class, e -> assertThat(e.isPermanent()).isTrue())
+                .hasMessageStartingWith("no_proxy has the entry \"" + entry + "\", which is not a name");
+        assertThatThrownBy(() -> route.post(new byte[0])).isInstanceOf(ProxyException.class);
+    }
+
+    @Test
+    void aProxyAtAnIpv6AddressIsAskedForAnIpv6Server() throws Exception {
+        try (ServerSocket proxy = new ServerSocket();
+                Socket socket = new Socket()) {
+            assumeThatCode(() -> proxy.bind(new InetSocketAddress("::1", 0)))
+                    .as("this machine has no ::1")
+                    .doesNotThrowAnyException();
+            String value = "http://[::1]:" + proxy.getLocalPort();
+            Map<String, String> environment = Map.of("HTTPS_PROXY", value, "HTTP_PROXY", value);
+            FutureTask<String> firstLine = new FutureTask<>(() -> {
+                try (Socket accepted = proxy.accept()) {
+                    List<String> head = new BufferedReader(
+                                    new InputStreamReader(accepted.getInputStream(), StandardCharsets.US_ASCII))
+                            .lines()
+                            .takeWhile(line -> !line.isEmpty())
+                            .toList();
+                    accepted.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                    return head.get(0);
+                }
+            });
+            new Thread(firstLine).start();
+
+            route("https://[2001:db8::5]:9944", environment).connect(socket, 10_000);
+
+            assertThat(firstLine.get()).isEqualTo("CONNECT [2001:db8::5]:9944 HTTP/1.1");
+            assertThat(route("http://[2001:db8::5]:9944", environment)
+                            .post(new byte[0])
+                            .getRequestUri())
+                    .isEqualTo("http://[2001:db8::5]:9944/");
+        }
     }
 
     @Test

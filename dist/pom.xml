@@ -210,6 +210,7 @@
               <descriptors>
                 <descriptor>src/assembly/distribution.xml</descriptor>
               </descriptors>
+              <tarLongFileMode>gnu</tarLongFileMode>
               <finalName>quorate-${project.version}</finalName>
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What a machine with a Java runtime needs to run Quorate, and nothing else: unpacked, bin/quorate starts it. -->
+<!-- What a machine with a Java runtime needs to run Quorate, and the manual with all that it links to. Unpacked, bin/quorate starts it. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 https://maven.apache.org/xsd/assembly-2.2.0.xsd">
   <id>distribution</id>
   <formats>
@@ -53,6 +53,39 @@
         <include>grafana/*</include>
         <include>prometheus/*</include>
       </includes>
+    </fileSet>
+    <fileSet>
+      <!-- What the manual links to. The container image is built without it. -->
+      <directory>${project.basedir}/..</directory>
+      <outputDirectory>.</outputDirectory>
+      <includes>
+        <include>README.md</include>
+        <include>CHANGELOG.md</include>
+        <include>CONTRIBUTING.md</include>
+        <include>SECURITY.md</include>
+        <include>examples/**</include>
+        <include>sdk/**</include>
+        <include>apps/decisions/README.md</include>
+        <include>apps/log/README.md</include>
+        <include>apps/abci/wasmd/**</include>
+        <include>proof/*.v</include>
+        <include>protocol/src/test/transcripts/*</include>
+        <include>api/src/main/resources/io/quorate/api/module/*-classes.txt</include>
+      </includes>
+      <!-- What Git ignores there. A release is built from a work tree that has no other files of its own. -->
+      <excludes>
+        <exclude>**/target/**</exclude>
+        <exclude>**/node_modules/**</exclude>
+        <exclude>**/__pycache__/**</exclude>
+        <exclude>**/*.egg-info/**</exclude>
+        <exclude>**/.*/**</exclude>
+        <exclude>**/*.iml</exclude>
+        <exclude>**/*.log</exclude>
+        <exclude>**/*.tgz</exclude>
+        <exclude>sdk/*/build/**</exclude>
+        <exclude>sdk/*/dist/**</exclude>
+        <exclude>sdk/typescript/src/gen/**</exclude>
+      </excludes>
     </fileSet>
   </fileSets>
   <files>

@@ -20,8 +20,6 @@ import org.junit.jupiter.api.Test;
 /** Checks that citations between the code and the documentation are complete and correct. */
 class CitationTest {
     private static final Pattern HEADING = Pattern.compile("(?m)^(#{1,4}) (.+?)\\s*$");
-    private static final Pattern FENCE = Pattern.compile("(?ms)^```.*?^```");
-    private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
     private static final Pattern PAGE_PATH = Pattern.compile("\\b(apps/\\w+/)?docs/[\\w/-]+\\.md(#[\\w-]+)?");
     private static final String MANUAL = "(apps/\\w+/)?docs/.*\\.md";
 
@@ -141,11 +139,7 @@ class CitationTest {
 
     /** The targets of a page's links within the repository. */
     private static List<String> links(Path page) {
-        return LINK.matcher(prose(page))
-                .results()
-                .map(link -> link.group(1))
-                .filter(target -> !target.contains("://"))
-                .toList();
+        return PageText.links(SourceTree.read(page));
     }
 
     private static Path fileOf(Path page, String target) {
@@ -176,14 +170,10 @@ class CitationTest {
     }
 
     private static List<String> headingsOf(Path file, String level) {
-        return HEADING.matcher(prose(file))
+        return HEADING.matcher(PageText.prose(SourceTree.read(file)))
                 .results()
                 .filter(match -> match.group(1).matches(level))
                 .map(match -> match.group(2))
                 .toList();
-    }
-
-    private static String prose(Path page) {
-        return FENCE.matcher(SourceTree.read(page)).replaceAll("");
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.system.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
+import io.quorate.cli.PageText;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
 import io.quorate.system.support.ChildJava;
@@ -102,6 +103,40 @@ class DistributionTest {
         assertThat(ran.err()).isEmpty();
         assertThat(ran.out()).startsWith("proven: decision \"bare\" is DECIDED: \"yes\" with 1 vote, as of block ");
         assertThat(ran.status()).isZero();
+    }
+
+    private static List<Path> allFiles() throws IOException {
+        try (Stream<Path> files = Files.walk(home)) {
+            return files.map(home::relativize).toList();
+        }
+    }
+
+    /** The Debian package has the same files, in {@code /usr/share/quorate}. */
+    @Test
+    void everyRelativeLinkOfEveryPageLeadsToAFileOfTheArchive() throws IOException {
+        List<Path> files = allFiles();
+        List<String> dead = new ArrayList<>();
+        for (Path page :
+                files.stream().filter(file -> file.toString().endsWith(".md")).toList()) {
+            PageText.links(Files.readString(home.resolve(page))).stream()
+                    .map(link -> link.replaceFirst("#.*", ""))
+                    .filter(link -> !link.isEmpty()
+                            && !files.contains(page.resolveSibling(link).normalize()))
+                    .forEach(link -> dead.add(page + " links to " + link));
+        }
+
+        assertThat(files).map(Path::toString).contains("README.md", "CHANGELOG.md", "examples/escrow/pom.xml");
+        assertThat(dead)
+                .as("add the file to dist/src/assembly/distribution.xml, or name it without a link")
+                .isEmpty();
+    }
+
+    @Test
+    void theExamplesAndClientsHaveExecutableScriptsAndNoBuildOutput() throws IOException {
+        assertThat(home.resolve("examples/release-gate/install.sh")).isExecutable();
+        assertThat(allFiles())
+                .map(Path::toString)
+                .noneMatch(file -> file.matches("(examples|sdk)/.*/(target|node_modules|__pycache__|dist|build)"));
     }
 
     /** The names of the native libraries in all jars. */

@@ -75,7 +75,7 @@ class ImageTest {
         assertThat(outsideTheContext(needed)).isEmpty();
     }
 
-    /** Maven would leave out a missing directory without an error. */
+    /** Maven would leave out a missing directory without an error. The image lacks only what the manual links to. */
     @Test
     void theContextHasEveryFileOfTheDistribution() throws IOException {
         String assembly = "dist/src/assembly/distribution.xml";

@@ -14,7 +14,7 @@ public final class TokenAnswers {
             @Doc("the token's name") String name,
 
             @Doc(
-                    "each is read, relay, submit, vote:INSTANCE, write:INSTANCE, append:INSTANCE:LOG, attest:@NAME or admin")
+                    "each is read, relay, submit, vote:INSTANCE, write:INSTANCE, append:INSTANCE:LOG, call:INSTANCE:MODULE, attest:@NAME or admin")
             List<String> scopes,
 
             @Doc("when it was created, in milliseconds since 1970")

@@ -19,7 +19,6 @@ import io.quorate.node.config.TokenFile;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.node.rpc.access.Rights;
-import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.access.Tokens;
 import io.quorate.protocol.types.BlockTime;
 import java.io.IOException;
@@ -78,6 +77,7 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
                 "  quorate token create monitor --scope read --out monitor.token",
                 "  quorate token create shop --scope append:orders,append:acme/invoices --out shop.token",
                 "  quorate token create till --scope write:till --prefix till- --out till.token",
+                "  quorate token create payments --scope call:escrow --prefix order- --out payments.token",
                 "  quorate token create ci --scope submit,vote:org-a/ci --expires 90d --out ci.token"
             })
     int create(
@@ -90,13 +90,14 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
                             description =
                                     "read; relay (signed requests and votes); submit (those, and transactions that the caller signs); vote:INSTANCE (with this"
                                             + " node's key for that instance); append:LOG (to exactly that log, as an instance with the token's name, which is registered for it); write:INSTANCE (all logs and keys within that instance's"
-                                            + " prefixes); attest:@NAME (digests, with the operator key); or admin (everything). Each includes read.")
+                                            + " prefixes); call:MODULE (calls of that module, as an instance like that of append); attest:@NAME (digests, with the operator key); or admin (everything). Each includes read.")
                     List<String> scopes,
             @Option(
                             names = "--prefix",
                             paramLabel = "PREFIX",
-                            description = "Also register the instance of write:INSTANCE, and let it write the names"
-                                    + " that begin with MEMBER/PREFIX. May be repeated.")
+                            description =
+                                    "Also register the instance of write:INSTANCE or call:MODULE, and let it write the names"
+                                            + " that begin with MEMBER/PREFIX. May be repeated.")
                     @Nullable
                     List<String> prefixes,
             @Option(
@@ -135,12 +136,15 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
         Rights rights = rights(name, scopes, client);
         Optional<WritingInstance> writer =
                 rights.writer().map(instance -> new WritingInstance(client, instance, terminal));
-        if (prefixes != null) {
+        if (prefixes != null && !rights.modules().isEmpty()) {
+            writer.orElseThrow().allow(rights.logs(), prefixes);
+        } else if (prefixes != null) {
             writer.filter(any -> rights.logs().isEmpty())
-                    .orElseThrow(() -> OperatorException.usage("--prefix requires --scope write:INSTANCE"))
+                    .orElseThrow(
+                            () -> OperatorException.usage("--prefix requires --scope write:INSTANCE or call:MODULE"))
                     .register(prefixes);
-        } else if (!rights.logs().isEmpty()) {
-            writer.orElseThrow().allowAppends(rights.logs());
+        } else if (!rights.logs().isEmpty() || !rights.modules().isEmpty()) {
+            writer.orElseThrow().allow(rights.logs(), List.of());
         } else if (writer.isPresent()) {
             writer.get().makeUsable();
         }
@@ -171,13 +175,13 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
         return 0;
     }
 
-    /** The prefixes for appends depend on the member, so these names are completed as the node will do it. */
+    /** The instance and its prefixes depend on the member, so these names are completed as the node will do it. */
     private static Rights rights(String name, List<String> scopes, RpcClient client) throws InterruptedException {
-        boolean appends = scopes.stream().anyMatch(scope -> scope.startsWith(Scope.APPEND.label() + ":"));
-        CallerNamespace names = appends ? CallerNamespace.ofNode(client) : CallerNamespace.NONE;
-        if (appends && names.member().isEmpty()) {
+        boolean registers = scopes.stream().anyMatch(Rights::namesTarget);
+        CallerNamespace names = registers ? CallerNamespace.ofNode(client) : CallerNamespace.NONE;
+        if (registers && names.member().isEmpty()) {
             throw OperatorException.failure(
-                    "this node has no member's operator key, so it cannot append: use a node of your member");
+                    "this node has no member's operator key, so it cannot sign for this token: use a node of your member");
         }
         TreeSet<String> completed = new TreeSet<>();
         scopes.forEach(scope -> completed.add(Rights.completed(scope, name, names::complete)));

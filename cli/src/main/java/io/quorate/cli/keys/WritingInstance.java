@@ -14,9 +14,10 @@ import io.quorate.client.RpcErrorException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Prepares the instance of a new token with the scope {@code write} or {@code append}. Every step is idempotent, so that the command can be repeated if
+ * Prepares the instance of a new token with the scope {@code write}, {@code append} or {@code call}. Every step is idempotent, so that the command can be repeated if
  * a later one fails.
  */
 record WritingInstance(RpcClient client, String name, Terminal terminal) {
@@ -38,8 +39,11 @@ record WritingInstance(RpcClient client, String name, Terminal terminal) {
         }));
     }
 
-    /** Registers the instance with the prefixes that the chain demands for these logs, unless its own cover them. */
-    void allowAppends(List<String> logs) throws InterruptedException {
+    /**
+     * Registers the instance with these prefixes, and those that the chain demands for these logs. If none are given,
+     * and its own cover the logs, it keeps them.
+     */
+    void allow(List<String> logs, List<String> prefixes) throws InterruptedException {
         String member = Names.member(name).orElseThrow();
         List<String> needed = logs.stream()
                 .flatMap(log ->
@@ -47,6 +51,11 @@ record WritingInstance(RpcClient client, String name, Terminal terminal) {
                 .map(prefix -> prefix.substring(0, Math.min(prefix.length(), InstanceKeyRules.MAX_PREFIX_BYTES)))
                 .distinct()
                 .toList();
+        if (!prefixes.isEmpty()) {
+            register(
+                    Stream.concat(prefixes.stream(), needed.stream()).distinct().toList());
+            return;
+        }
         List<String> present = presentPrefixes(member);
         register(needed.stream().allMatch(prefix -> present.stream().anyMatch(prefix::startsWith)) ? present : needed);
     }

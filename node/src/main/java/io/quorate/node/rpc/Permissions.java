@@ -42,6 +42,7 @@ public record Permissions(UnaryOperator<String> fullName, InstantSource clock) {
         return switch (scope) {
             case VOTE, WRITE -> scope.label() + ":INSTANCE";
             case APPEND -> scope.label() + ":LOG";
+            case CALL -> scope.label() + ":MODULE";
             case ATTEST -> scope.label() + ":@NAME";
             case READ, RELAY, SUBMIT, ADMIN -> scope.label();
         };

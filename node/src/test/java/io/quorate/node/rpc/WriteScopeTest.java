@@ -4,21 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.network.transport.Clocks;
-import io.quorate.node.rpc.access.Rights;
-import io.quorate.node.rpc.access.Tokens;
-import io.quorate.protocol.limits.Capacity;
-import io.quorate.protocol.limits.Limit;
-import io.quorate.protocol.limits.LimitTree;
-import io.quorate.protocol.limits.ResourceScope;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -98,16 +86,6 @@ class WriteScopeTest extends TokenFixture {
         assertRefused("shop", "shop-mode", "NOT_OWNER", "is revoked");
     }
 
-    /** The other server has the same chain and tokens, and an empty keystore. */
-    private void moveToAnotherNodeOfTheMember() throws IOException {
-        rpc.close();
-        Tokens tokens = Tokens.load(directory.resolve("tokens")).withOperator(secret(OPERATOR));
-        rpc = new RpcHarness(
-                Files.createDirectory(directory.resolve("other")),
-                RpcHarness.defaults().withAccess(RpcHarness.requiring(tokens)),
-                rpc.node);
-    }
-
     @Test
     void aTokenNamesOneInstanceWhichMustBeRegistered() {
         assertThat(create("two", "['write:shop', 'write:other']")
@@ -146,37 +124,6 @@ class WriteScopeTest extends TokenFixture {
 
     @Test
     void aTokenThatHoldsAllWaitingSlotsGivesWayToItsOwnRevocation() {
-        RpcConfig.Calls usual = RpcConfig.Calls.DEFAULT;
-        RpcConfig twoSlots = RpcHarness.defaults()
-                .withCalls(new RpcConfig.Calls(
-                        usual.batch(), usual.workers(), usual.queued(), 2, Duration.ofHours(1), usual.instanceKeys()));
-        Rights writer = new Rights(Optional.empty(), Set.of("write:alice/busy"));
-        rpc.node.limitBy(Clocks.system());
-        Workers workers = new Workers(1, 10, new LimitTree(Clocks.system()));
-        try {
-            JsonRpc calls = MethodsFixture.jsonRpc(rpc.node, directory, workers, twoSlots);
-            send(calls, Rights.DEVELOPER, "system.register", "['busy', ['']]").join();
-            FakeNode.Behaviour ledger = rpc.node.behaviour();
-            rpc.node.behave(transaction -> new FakeNode.Fate.Silence());
-            send(calls, writer, "kv.put", "['a', 'v']");
-            send(calls, writer, "kv.put", "['b', 'v']");
-            assertThat(send(calls, writer, "kv.put", "['c', 'v']").join()).contains("-32005");
-            rpc.node.behave(ledger);
-
-            assertThat(send(calls, Rights.DEVELOPER, "system.revoke", "['busy']")
-                            .join())
-                    .contains("\"result\"");
-        } finally {
-            workers.close();
-        }
-    }
-
-    private static CompletableFuture<String> send(JsonRpc calls, Rights rights, String method, String params) {
-        ResourceScope from = ResourceScope.client(rights.writer().orElse(OPERATOR));
-        String body = "{'jsonrpc':'2.0','id':1,'method':'" + method + "','params':" + params + "}";
-        return calls.answer(
-                        body.replace('\'', '"').getBytes(StandardCharsets.UTF_8),
-                        Caller.overHttp(from, rights, new Capacity(Limit.NONE).open(from, 0)))
-                .thenApply(answer -> new String(answer.orElseThrow(), StandardCharsets.UTF_8));
+        assertGivesWayToItsRevocation("write:alice/busy", "kv.put", name -> "['" + name + "', 'v']");
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.node.rpc.access;
 
 import io.quorate.api.text.QuotedName;
 import io.quorate.chain.module.Names;
+import io.quorate.modules.ModuleCatalogue;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -17,17 +18,19 @@ import java.util.stream.Stream;
  *
  * @param token the caller's token, which may cease to be valid while its calls wait; empty if it sent none
  * @param scopes each is {@code read}, {@code relay}, {@code submit}, {@code vote:INSTANCE}, {@code write:INSTANCE},
- *     {@code append:INSTANCE:LOG}, {@code attest:@NAME} or {@code admin}
+ *     {@code append:INSTANCE:LOG}, {@code call:INSTANCE:MODULE}, {@code attest:@NAME} or {@code admin}
  */
 public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
     private static final String VOTE_AS = Scope.VOTE.label() + ":";
     static final String WRITE_AS = Scope.WRITE.label() + ":";
     static final String APPEND_AS = Scope.APPEND.label() + ":";
+    static final String CALL_AS = Scope.CALL.label() + ":";
     static final String ATTEST_FOR = Scope.ATTEST.label() + ":";
 
-    /** It excludes the forms in which {@link TokenDirectory} stores the scopes for writes, appends and attestations. */
-    private static final Pattern SYNTAX = Pattern.compile(
-            "read|relay|submit|admin|(vote:(?!append:)|write:)(?!write:|attest:)[!-~]+|append:N/N:(N/|@)N|attest:@N"
+    /** It excludes the forms in which {@link TokenDirectory} stores the scopes for writes, appends, calls and attestations. */
+    private static final Pattern SYNTAX =
+            Pattern.compile(("read|relay|submit|admin|(vote:(?!append:|call:)|write:)(?!write:|attest:)[!-~]+"
+                            + "|append:N/N:(N/|@)N|call:N/N:N|attest:@N")
                     .replace("N", "[\\w.-]{1,64}"));
 
     /** Of a caller without a token at a public node. */
@@ -45,12 +48,17 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
         for (String scope : scopes) {
             if (!SYNTAX.matcher(scope).matches()) {
                 throw new IllegalArgumentException("\"" + QuotedName.shown(scope)
-                        + "\" is not a scope: expected read, relay, submit, vote:INSTANCE, write:INSTANCE, append:LOG, attest:@NAME or admin"
+                        + "\" is not a scope: expected read, relay, submit, vote:INSTANCE, write:INSTANCE, append:LOG, call:MODULE, attest:@NAME or admin"
                         + (scope.startsWith(APPEND_AS)
                                 ? ", where LOG is NAME, MEMBER/NAME, or @NAME for a shared log"
                                 : ""));
             }
         }
+        // These govern, stake, or have scopes of their own, with limits that a call would bypass.
+        targets(CALL_AS, scopes).filter(ModuleCatalogue::isReserved).findFirst().ifPresent(module -> {
+            throw new IllegalArgumentException("call:MODULE is for modules that a network has added, and " + module
+                    + " is part of Quorate: choose another scope");
+        });
         if (anyBeginsWith(scopes, WRITE_AS) && anyBeginsWith(scopes, APPEND_AS)) {
             throw new IllegalArgumentException(
                     "write:INSTANCE allows more than the logs that append:LOG names: give only one of the two");
@@ -68,16 +76,17 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
     /**
      * A scope with the full names of its instance and its log, if it names them.
      *
-     * @param token the token's name, which is also that of its instance if a scope for appends names none
+     * @param token the token's name, which is also that of its instance if a scope for appends or calls names none
      */
     public static String completed(String scope, String token, UnaryOperator<String> fullName) {
-        if (scope.startsWith(APPEND_AS)) {
-            String names = scope.substring(APPEND_AS.length());
+        if (namesTarget(scope)) {
+            String kind = scope.substring(0, scope.indexOf(':') + 1);
+            String names = scope.substring(kind.length());
             int colon = names.indexOf(':');
             String instance = fullName.apply(colon < 0 ? token : names.substring(0, colon));
-            String log = names.substring(colon + 1);
-            return APPEND_AS + instance + ":"
-                    + (log.startsWith("@") ? log : Names.complete(Names.member(instance), log));
+            String target = names.substring(colon + 1);
+            boolean isComplete = kind.equals(CALL_AS) || target.startsWith("@");
+            return kind + instance + ":" + (isComplete ? target : Names.complete(Names.member(instance), target));
         }
         if (!scope.startsWith(VOTE_AS) && !scope.startsWith(WRITE_AS)) {
             return scope;
@@ -86,22 +95,37 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
         return name == scope.length() ? scope : scope.substring(0, name) + fullName.apply(scope.substring(name));
     }
 
-    /** The instance that the caller's scopes for writes or appends name, if it has any. */
+    /** Whether a scope names a log or a module, and so has an instance even if it names none. */
+    public static boolean namesTarget(String scope) {
+        return scope.startsWith(APPEND_AS) || scope.startsWith(CALL_AS);
+    }
+
+    /** The instance that the caller's scopes for writes, appends or calls name, if it has any. */
     public Optional<String> writer() {
         return writers(scopes).findAny();
     }
 
     private static Stream<String> writers(Set<String> scopes) {
         return Stream.concat(
-                after(WRITE_AS, scopes), after(APPEND_AS, scopes).map(names -> names.substring(0, names.indexOf(':'))));
+                after(WRITE_AS, scopes),
+                Stream.concat(after(APPEND_AS, scopes), after(CALL_AS, scopes))
+                        .map(names -> names.substring(0, names.indexOf(':'))));
     }
 
     /** The full names of the logs that the caller's scopes for appends name, in order. */
     public List<String> logs() {
-        return after(APPEND_AS, scopes)
+        return targets(APPEND_AS, scopes).toList();
+    }
+
+    /** The modules that the caller's scopes for calls name, in order. */
+    public List<String> modules() {
+        return targets(CALL_AS, scopes).toList();
+    }
+
+    private static Stream<String> targets(String kind, Set<String> scopes) {
+        return after(kind, scopes)
                 .map(names -> names.substring(names.indexOf(':') + 1))
-                .sorted()
-                .toList();
+                .sorted();
     }
 
     private static Stream<String> after(String kind, Set<String> scopes) {
@@ -120,6 +144,7 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
             case VOTE -> has(Scope.ADMIN) || anyBeginsWith(scopes, VOTE_AS);
             case APPEND -> has(Scope.WRITE) || anyBeginsWith(scopes, APPEND_AS);
             case WRITE -> has(Scope.ADMIN) || anyBeginsWith(scopes, WRITE_AS);
+            case CALL -> has(Scope.ADMIN) || anyBeginsWith(scopes, CALL_AS);
             case ATTEST -> has(Scope.ADMIN) || anyBeginsWith(scopes, ATTEST_FOR);
             case SUBMIT, ADMIN -> scopes.contains(scope.label()) || scopes.contains(Scope.ADMIN.label());
         };
@@ -144,6 +169,11 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
     /** The scope that the caller lacks to append to a log, given by its full name, if any. Prefixes are not checked. */
     public Optional<String> missingToAppend(String log) {
         return has(Scope.WRITE) || logs().contains(log) ? Optional.empty() : Optional.of(APPEND_AS + log);
+    }
+
+    /** The scope that the caller lacks to have the node sign a call of a module, if any. */
+    public Optional<String> missingToCall(String module) {
+        return has(Scope.ADMIN) || modules().contains(module) ? Optional.empty() : Optional.of(CALL_AS + module);
     }
 
     /** The scope that the caller lacks to attest for a name, if any. */

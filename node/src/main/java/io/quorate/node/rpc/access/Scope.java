@@ -16,6 +16,8 @@ public enum Scope {
     APPEND,
     /** Makes the node sign writes as the one instance that the token names, within that instance's prefixes. It includes {@link #APPEND}. */
     WRITE,
+    /** Makes the node sign calls of exactly the modules that the token names, as the one instance that it names. */
+    CALL,
     /** Makes the node state digests with its operator key, for the names that the token lists, and nothing else. */
     ATTEST,
     /** Everything, such as to sign with the node's operator key, to change the node, and to manage tokens. */

@@ -26,7 +26,8 @@ record TokenDirectory(Path path) {
      * scope or field. It takes these for votes as an instance that cannot exist, so a node that goes back can still
      * list and revoke the token.
      */
-    private static final List<String> STORED_AS_VOTES = List.of(Rights.WRITE_AS, Rights.APPEND_AS, Rights.ATTEST_FOR);
+    private static final List<String> STORED_AS_VOTES =
+            List.of(Rights.WRITE_AS, Rights.APPEND_AS, Rights.CALL_AS, Rights.ATTEST_FOR);
 
     record Stored(
             @Doc("the token") Token token,

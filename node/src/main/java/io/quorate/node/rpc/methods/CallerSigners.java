@@ -13,6 +13,7 @@ import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.port.ReadableState;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,19 +58,7 @@ public final class CallerSigners {
         }
         String instance = caller.rights().writer().orElseThrow();
         ReadableState state = node.blocks().state();
-        MemberInstance registered = MemberInstance.find(state, instance)
-                .orElseThrow(() -> noKey(
-                        "NOT_REGISTERED",
-                        instance,
-                        "is not registered: ask the node's operator to register it ("
-                                + MemberInstance.registerCommand(instance, false, Stream.of(Names.local(name))) + ")"));
-        if (registered.revoked()) {
-            throw noKey(
-                    NOT_OWNER,
-                    instance,
-                    "is revoked: ask the node's operator to give it a new key ("
-                            + MemberInstance.registerCommand(instance, true, Stream.empty()) + ")");
-        }
+        MemberInstance registered = active(state, instance, Stream.of(Names.local(name)));
         if (!new Members(state).sender(registered.key()).owns(name)) {
             throw outside(instance, registered.prefixes(), name, required(instance, registered.prefixes()));
         }
@@ -80,8 +69,55 @@ public final class CallerSigners {
             String reason = "its prefix " + Quoted.of(matching.get(0)) + " is meant for other names";
             throw outside(instance, registered.prefixes(), name, reason);
         }
+        return keyOf(
+                state,
+                instance,
+                registered,
+                delegate -> new Members(state).sender(delegate.key()).owns(name));
+    }
+
+    /**
+     * The key for a call of a module, chosen as by {@link #of(Caller, String)}. Only the module knows which names a call
+     * writes, so a delegate must have exactly the prefixes of its instance.
+     */
+    Signer forCalls(Caller caller) throws RpcException {
+        if (caller.rights().has(Scope.ADMIN)) {
+            return keys.operator();
+        }
+        String instance = caller.rights().writer().orElseThrow();
+        ReadableState state = node.blocks().state();
+        MemberInstance registered = active(state, instance, Stream.empty());
+        return keyOf(
+                state,
+                instance,
+                registered,
+                delegate -> new TreeSet<>(delegate.prefixes()).equals(new TreeSet<>(registered.prefixes())));
+    }
+
+    /** @param prefixes those to advise for an instance that is not registered */
+    private static MemberInstance active(ReadableState state, String instance, Stream<String> prefixes)
+            throws RpcException {
+        MemberInstance registered = MemberInstance.find(state, instance)
+                .orElseThrow(() -> noKey(
+                        "NOT_REGISTERED",
+                        instance,
+                        "is not registered: ask the node's operator to register it ("
+                                + MemberInstance.registerCommand(instance, false, prefixes) + ")"));
+        if (registered.revoked()) {
+            throw noKey(
+                    NOT_OWNER,
+                    instance,
+                    "is revoked: ask the node's operator to give it a new key ("
+                            + MemberInstance.registerCommand(instance, true, Stream.empty()) + ")");
+        }
+        return registered;
+    }
+
+    private Signer keyOf(
+            ReadableState state, String instance, MemberInstance registered, Predicate<MemberInstance> mayDelegate)
+            throws RpcException {
         return keys.find(instance, registered.key())
-                .or(() -> delegateKey(state, instance, name))
+                .or(() -> delegateKey(state, instance, mayDelegate))
                 .orElseThrow(() -> noKey(
                         NOT_OWNER,
                         instance,
@@ -90,11 +126,10 @@ public final class CallerSigners {
                                 + " --delegate"));
     }
 
-    private Optional<Signer> delegateKey(ReadableState state, String instance, String name) {
+    private Optional<Signer> delegateKey(ReadableState state, String instance, Predicate<MemberInstance> mayDelegate) {
         String delegate = MemberInstance.delegateName(instance, node.nodeKey().publicKey());
         return MemberInstance.find(state, delegate)
-                .filter(found -> !found.revoked()
-                        && new Members(state).sender(found.key()).owns(name))
+                .filter(found -> !found.revoked() && mayDelegate.test(found))
                 .flatMap(found -> keys.find(delegate, found.key()));
     }
 

@@ -62,7 +62,7 @@ public final class Methods {
         SubscriptionMethods subscriptions = new SubscriptionMethods(feed, added.topics, added.rowTopics);
         Stream<Object> general = Stream.of(
                 new TransactionMethods(node, submitter, timeout, added.gates, reads, lookup),
-                new ModuleMethods(node, reads, account, calls),
+                new ModuleMethods(node, reads, added.signers(), calls),
                 new ChainMethods(node, names),
                 new HistoryMethods(node, added.gates),
                 new ArchiveMethods(node),

@@ -8,6 +8,7 @@ import io.quorate.api.module.ModuleNames;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.ModuleAnswers;
+import io.quorate.api.text.QuotedName;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ChainFailures;
 import io.quorate.chain.ModuleSchemas;
@@ -20,6 +21,8 @@ import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.Caller;
+import io.quorate.node.rpc.Permissions;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
@@ -30,10 +33,11 @@ import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The methods {@code module.*}: calls and queries of any module, in Protobuf's JSON mapping with bytes in hex. */
-record ModuleMethods(NodeService node, StateReads reads, Signer account, SignedCalls calls) {
+record ModuleMethods(NodeService node, StateReads reads, CallerSigners signers, SignedCalls calls) {
     @RpcFunction(value = "module.list", scope = Scope.READ)
     @Doc("The modules of the chain, with their schemas.")
     ModuleAnswers.Modules list() {
@@ -46,11 +50,17 @@ record ModuleMethods(NodeService node, StateReads reads, Signer account, SignedC
                 .toList());
     }
 
-    @RpcFunction(value = "module.call", signed = true, scope = Scope.ADMIN)
-    @Doc("Calls a module, signed by this node, and returns when the call is final.")
+    @RpcFunction(value = "module.call", errors = ErrorCode.NO_INSTANCE_KEY, signed = true, scope = Scope.CALL)
+    @Doc(
+            "Calls a module, signed as the token's instance, or for an admin by the operator key, and returns when the call is final.")
     CompletableFuture<RpcAnswer<ModuleAnswers.Called>> call(
             @Doc("the module's name") String module, @Doc("its call message") JsonNode call, Arguments arguments)
             throws RpcException {
+        Caller caller = arguments.caller();
+        Optional<String> missing = caller.rights().missingToCall(module);
+        if (missing.isPresent()) {
+            throw Permissions.denied("module.call", caller.rights(), QuotedName.shown(missing.get()));
+        }
         if (module.equals(StakingCalls.MODULE) || module.equals(SubmitEvidence.MODULE)) {
             // A caller that may write must not be able to take the validator out of the set.
             throw Arguments.invalid("module", "cannot be called with the node's account: use quorate validator");
@@ -62,15 +72,17 @@ record ModuleMethods(NodeService node, StateReads reads, Signer account, SignedC
             throw Arguments.invalid(
                     "call", "exceeds the transaction size limit of " + Transaction.MAX_BYTES + " bytes");
         }
+        Signer signer = signers.forCalls(caller);
         return calls.sendUnchecked(
-                arguments.caller(),
-                account,
+                caller,
+                SignedCalls.scopeOfWrites(caller),
+                signer,
                 operation,
                 done -> new ModuleAnswers.Called(
                         ProtoJson.ofResult(schemas, done.result().toBytes()),
                         done.height(),
                         done.id(),
-                        account.publicKey().address()));
+                        signer.publicKey().address()));
     }
 
     @RpcFunction(

@@ -86,6 +86,7 @@ final class OwnerRequestMethods {
         return CompletableFuture.completedFuture(signed)
                 .thenCompose(carried -> calls.sendUnchecked(
                         call.caller(),
+                        TransactionSubmitter.SIGNED_BY_NODE,
                         node.nodeKey(),
                         OwnerRequests.operation(carried),
                         done -> executed(decoded, done)))

@@ -154,7 +154,7 @@ public final class SignedCalls {
         });
     }
 
-    private static ResourceScope scopeOfWrites(Caller caller) {
+    static ResourceScope scopeOfWrites(Caller caller) {
         return caller.rights().has(Scope.ADMIN) ? TransactionSubmitter.SIGNED_BY_NODE : caller.from();
     }
 
@@ -180,12 +180,14 @@ public final class SignedCalls {
     /**
      * Like {@link #send(Caller, Signer, Operation, Function)}, for an operation that only its module can check. The circuit
      * breaker does not see it, or a few malformed calls would open the circuit.
+     *
+     * @param from whose share of the waiting slots it takes
      */
     <T> CompletableFuture<RpcAnswer<T>> sendUnchecked(
-            Caller caller, Signer signer, Operation operation, Function<Executed, T> result) {
+            Caller caller, ResourceScope from, Signer signer, Operation operation, Function<Executed, T> result) {
         return answer(
                 caller,
-                submit(TransactionSubmitter.SIGNED_BY_NODE, signer, List.of(operation.encode()), timeout(caller))
+                submit(from, signer, List.of(operation.encode()), timeout(caller))
                         .whenEnded()
                         .thenApply(sent -> new Place(sent, 0)),
                 result);

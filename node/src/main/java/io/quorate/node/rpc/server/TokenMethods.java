@@ -50,7 +50,7 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
             @Doc("the SHA-256 hash, in hexadecimal, of a secret text with 256 random bits") @Values(min = 64, max = 64)
                     String sha256,
             @Doc(
-                            "each is read, relay, submit, vote:INSTANCE, write:INSTANCE, append:LOG, append:INSTANCE:LOG, attest:@NAME or admin")
+                            "each is read, relay, submit, vote:INSTANCE, write:INSTANCE, append:LOG, append:INSTANCE:LOG, call:MODULE, call:INSTANCE:MODULE, attest:@NAME or admin")
                     @Values(min = 1, max = 256)
                     List<String> scopes,
             @Doc("when the token expires, in milliseconds since 1970")

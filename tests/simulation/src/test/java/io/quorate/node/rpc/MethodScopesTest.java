@@ -74,6 +74,11 @@ class MethodScopesTest extends TokenFixture {
         assertThat(appends.containsAll(reads) && appends.removeAll(reads)).isTrue();
         assertThat(appends).containsExactly("log.append", "log.appendBatch");
 
+        create("caller", "['call:escrow']");
+        Set<String> calls = allowedMethods("caller");
+        assertThat(calls.containsAll(reads) && calls.removeAll(reads)).isTrue();
+        assertThat(calls).containsExactly("module.call");
+
         create("copy", "['attest:@a']");
         Set<String> attests = allowedMethods("copy");
         assertThat(attests.containsAll(reads) && attests.removeAll(reads)).isTrue();

@@ -17,7 +17,11 @@ import java.util.stream.Stream;
 public record ScopesTarget(Path scratch) implements FuzzTarget {
     @Override
     public List<byte[]> seeds() {
-        return Stream.of("admin", "read relay submit", "vote:a write:alice/b attest:@c", "append:alice/b:@c")
+        return Stream.of(
+                        "admin",
+                        "read relay submit",
+                        "vote:a write:alice/b attest:@c",
+                        "append:alice/b:@c call:alice/b:d")
                 .map(scopes -> scopes.getBytes(UTF_8))
                 .toList();
     }

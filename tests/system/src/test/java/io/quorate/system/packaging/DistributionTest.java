@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.cli.CommandResult;
+import io.quorate.cli.PageText;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.system.support.ChildJava;
 import io.quorate.system.support.Programs;
@@ -104,6 +105,40 @@ class DistributionTest {
         assertThat(ran.status()).isZero();
     }
 
+    private static List<Path> allFiles() throws IOException {
+        try (Stream<Path> files = Files.walk(home)) {
+            return files.map(home::relativize).toList();
+        }
+    }
+
+    /** The Debian package has the same files, in {@code /usr/share/quorate}. */
+    @Test
+    void everyRelativeLinkOfEveryPageLeadsToAFileOfTheArchive() throws IOException {
+        List<Path> files = allFiles();
+        List<String> dead = new ArrayList<>();
+        for (Path page :
+                files.stream().filter(file -> file.toString().endsWith(".md")).toList()) {
+            PageText.links(Files.readString(home.resolve(page))).stream()
+                    .map(link -> link.replaceFirst("#.*", ""))
+                    .filter(link -> !link.isEmpty()
+                            && !files.contains(page.resolveSibling(link).normalize()))
+                    .forEach(link -> dead.add(page + " links to " + link));
+        }
+
+        assertThat(files).map(Path::toString).contains("README.md", "CHANGELOG.md", "examples/escrow/pom.xml");
+        assertThat(dead)
+                .as("add the file to dist/src/assembly/distribution.xml, or name it without a link")
+                .isEmpty();
+    }
+
+    @Test
+    void theExamplesAndClientsHaveExecutableScriptsAndNoBuildOutput() throws IOException {
+        assertThat(home.resolve("examples/release-gate/install.sh")).isExecutable();
+        assertThat(allFiles())
+                .map(Path::toString)
+                .noneMatch(file -> file.matches("(examples|sdk)/.*/(target|node_modules|__pycache__|dist|build)"));
+    }
+
     /** The names of the native libraries in all jars. */
     private static List<String> natives() throws IOException {
         List<String> names = new ArrayList<>();
@@ -140,7 +175,8 @@ class DistributionTest {
                     .orElseThrow();
             String java =
                     Path.of(System.getProperty("java.home"), "bin", "java").toString();
-            List<String> devnet = List.of("devnet", "--validators", "1", "--exit-after-demo", "--base-path");
+            List<String> devnet =
+                    List.of("devnet", "--free-ports", "--validators", "1", "--exit-after-demo", "--base-path");
             List<String> command = new ArrayList<>(List.of(java, "-cp", jar.toString(), "io.quorate.dist.Main"));
             command.addAll(devnet);
             command.add(home.resolve("validators").toString());

@@ -103,6 +103,7 @@ type appending struct {
 	isPending bool  // whether an attempt whose outcome is unknown may still take effect
 	current   *node // the node that has just had a batch finalized
 	newest    int64 // the greatest index of the entries so far
+	unsettled int   // how many of the entries without an outcome may have been sent
 }
 
 func (a *appending) check() error {
@@ -114,6 +115,8 @@ func (a *appending) check() error {
 		return invalid("IfIndex and IfRevision must not be negative")
 	case a.IfRevision != 0 && a.log[0] == '@':
 		return invalid("only a log that is named MEMBER/NAME has a revision")
+	case a.Member != "":
+		return checkMember(a.Member)
 	}
 	return nil
 }
@@ -122,6 +125,23 @@ func (a *appending) check() error {
 type claim struct {
 	Outcome string
 	Index   int64
+}
+
+// A part is one transaction of a call.
+type part struct {
+	written
+	Count int // of its entries
+}
+
+// partsOf adds the last transaction of a call, which has the entries that the earlier ones have not.
+func partsOf(earlier []part, last written, count int) ([]part, error) {
+	for _, p := range earlier {
+		if !within(p.Count, 1, count-1) {
+			return nil, refuse("claim", "the node's transactions do not add up to its outcomes")
+		}
+		count -= p.Count
+	}
+	return append(earlier, part{last, count}), nil
 }
 
 // send returns the proven results of the first entry, and of as many more as the node has sent.
@@ -150,12 +170,13 @@ func (a *appending) send(
 			written
 			claim           // of log.append
 			Entries []claim // of log.appendBatch
+			Earlier []part
 			Created bool
 		}
 		above := a.client.observe(0)
 		err = n.call(ctx, method, call, &answer)
 		if err != nil && !mayHaveExecuted(err) {
-			return nil, endIfRejected(err)
+			return nil, endIfRejected(n, err)
 		}
 		a.Member = member
 		if method == "log.append" {
@@ -163,7 +184,7 @@ func (a *appending) send(
 		}
 		var results []*logv2pb.Result
 		if err == nil {
-			results, err = a.confirm(ctx, entries, answer.Entries, answer.written, above)
+			results, err = a.confirm(ctx, entries, answer.Entries, answer.Earlier, answer.written, above)
 		}
 		if err != nil {
 			a.isPending = true
@@ -183,7 +204,7 @@ func indexOf(result *logv2pb.Result) int64 { return max(result.GetAppended(), re
 
 // confirm proves what a node claims of the first entries, at any node.
 func (a *appending) confirm(
-	ctx context.Context, entries []NewEntry, claims []claim, w written, above int64,
+	ctx context.Context, entries []NewEntry, claims []claim, earlier []part, w written, above int64,
 ) ([]*logv2pb.Result, error) {
 	if !within(len(claims), 1, len(entries)) {
 		return nil, refuse("claim", "the node has answered with %d outcomes for %d entries", len(claims), len(entries))
@@ -201,23 +222,41 @@ func (a *appending) confirm(
 			return results, err
 		}
 	}
-	tx, err := a.client.proveCalls(ctx, w, above, "log", len(claims), func(i int, encodedCall, encodedResult []byte) bool {
-		call := new(logv2pb.Call) // the messages of version 2 extend those of version 1
-		decoded := proto.Unmarshal(encodedCall, call) == nil && proto.Unmarshal(encodedResult, results[i]) == nil
-		sent := call.GetAppend()
-		return decoded && sent.GetLog() == a.log && sent.Id == entries[i].ID && bytes.Equal(sent.Data, entries[i].Data) &&
-			sent.GetIfIndex() == a.IfIndex && sent.GetIfRevision() == a.IfRevision
-	})
+	height, err := a.proveParts(ctx, entries, results, earlier, w, above)
 	if err == nil {
 		// The transaction may be any member's, so it suffices only for the entries that are gone.
 		_, err = a.proveEntries(ctx, entries, results, w.Height)
 	}
 	for i, result := range results {
 		if err == nil && indexOf(result) == 0 {
-			err = a.proveRefusal(ctx, entries[i].ID, result.GetConflict(), tx.Block.Height)
+			err = a.proveRefusal(ctx, entries[i].ID, result.GetConflict(), height)
 		}
 	}
 	return results, err
+}
+
+// proveParts replaces the results by those that the transactions prove, and returns the height of the newest.
+func (a *appending) proveParts(
+	ctx context.Context, entries []NewEntry, results []*logv2pb.Result, earlier []part, last written, above int64,
+) (height int64, err error) {
+	parts, err := partsOf(earlier, last, len(results))
+	if err != nil {
+		return 0, err
+	}
+	for _, p := range parts {
+		tx, err := a.client.proveCalls(ctx, p.written, above, "log", p.Count, func(i int, encoded, result []byte) bool {
+			call := new(logv2pb.Call) // the messages of version 2 extend those of version 1
+			decoded := proto.Unmarshal(encoded, call) == nil && proto.Unmarshal(result, results[i]) == nil
+			sent := call.GetAppend()
+			return decoded && sent.GetLog() == a.log && sent.Id == entries[i].ID && bytes.Equal(sent.Data, entries[i].Data) &&
+				sent.GetIfIndex() == a.IfIndex && sent.GetIfRevision() == a.IfRevision
+		})
+		if err != nil {
+			return 0, err
+		}
+		entries, results, height = entries[p.Count:], results[p.Count:], max(height, tx.Block.Height)
+	}
+	return height, nil
 }
 
 // proveRefusal proves that a refusal holds for this member: it has used the id at the index of the conflict, or else
@@ -244,10 +283,14 @@ func (a *appending) proveEntries(
 			wanted[indexOf(result)] = entries[i]
 		}
 	}
-	allKept = true
+	// The entries of other writers may lie between those of several transactions, and are fetched with them.
+	allKept, span := true, int64(MaxEntries)
+	if len(results) <= transactionEntries {
+		span = transactionEntries
+	}
 	for indexes := slices.Sorted(maps.Keys(wanted)); len(indexes) > 0; {
 		first := indexes[0]
-		near := slices.DeleteFunc(slices.Clone(indexes), func(index int64) bool { return index-first >= maxBatchEntries })
+		near := slices.DeleteFunc(slices.Clone(indexes), func(index int64) bool { return index-first >= span })
 		found, err := failover(ctx, c, &c.reader, func(ctx context.Context, n *node) (Range, error) {
 			return c.rangeAt(ctx, n, a.log, first, int(slices.Max(near)-first+1), height)
 		})

@@ -3,13 +3,18 @@ package quorate
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
+	"time"
 )
 
 const (
-	maxBatchEntries = 256
-	// maxBatchBytes is about as much as fits into one transaction. A node would leave the rest of a batch unsent.
-	maxBatchBytes = 48 << 10
+	// These are about as much as fits into one transaction.
+	transactionEntries = 256
+	transactionBytes   = 48 << 10
+
+	maxTransactions = 16         // the worth of one batch
+	maxRequestBytes = mib - 4096 // for the entries alone
 )
 
 // A Status says what has become of one entry of [Client.AppendAll].
@@ -35,11 +40,12 @@ type Outcome struct {
 // [ErrInvalid] there is none: all entries are checked before any is sent. The options may be nil, and must have neither
 // an ID nor IfIndex. It needs a node of 0.6.0.
 //
-// The entries travel in batches of up to 256, each of which is repeated and proven like one call of [Client.Append],
-// and has [Config.Timeout] unless the context has a deadline. Entries of other writers may come between two batches.
+// The entries travel in batches, which grow from 256 to 4,096 entries while the node answers quickly. Each is repeated
+// and proven like one call of [Client.Append], and has [Config.Timeout] unless the context has a deadline. A larger
+// batch that fails is repeated at the first size. Entries of other writers may come between two transactions.
 //
 // No entry gets into the log without all before it. The exception is a conflict with an append of the same member that
-// the node does not know yet: it does not stop the rest of its batch. The order is checked only for entries with
+// the node does not know yet: it does not stop the rest of its transaction. The order is checked only for entries with
 // [StatusAppended]. An earlier call may have appended a repeated one in any order, and so may a lying node of the
 // member: compare the indexes, which are proven, if that matters.
 //
@@ -56,10 +62,7 @@ func (c *Client) AppendAll(
 		return nil, err
 	}
 	outcomes := make([]Outcome, len(entries))
-	var err error
-	for done, count := 0, 0; done < len(entries) && err == nil; done += count {
-		count, err = a.sendBatch(ctx, batchOf(log, entries[done:]), outcomes[done:])
-	}
+	err := a.sendAll(ctx, entries, outcomes)
 	for i := range outcomes {
 		outcome := &outcomes[i]
 		outcome.ID, outcome.Member, outcome.Status = entries[i].ID, a.Member, cmp.Or(outcome.Status, StatusNotAppended)
@@ -81,20 +84,54 @@ func checkAll(entries []NewEntry) error {
 	return nil
 }
 
-func batchOf(log string, remaining []NewEntry) []NewEntry {
-	size := 0
+// batchOf returns the first entries that a number of transactions and one request can hold.
+func batchOf(log string, remaining []NewEntry, transactions int) []NewEntry {
+	size, request := 0, 0
 	for count, entry := range remaining {
+		id, _ := json.Marshal(entry.ID)
 		size += len(log) + len(entry.ID) + len(entry.Data)
-		if count == maxBatchEntries || (count > 0 && size > maxBatchBytes) {
+		request += len(`{"dataHex":"","id":},`) + len(id) + 2*len(entry.Data)
+		if count == transactions*transactionEntries ||
+			(count > 0 && (size > transactions*transactionBytes || request > maxRequestBytes)) {
 			return remaining[:count]
 		}
 	}
 	return remaining
 }
 
-// sendBatch fills in the outcomes of the entries that the node has sent, and returns their number. The next batch is
-// sent only after that, which keeps the order.
-func (a *appending) sendBatch(ctx context.Context, batch []NewEntry, outcomes []Outcome) (int, error) {
+// sendAll sends a batch only when the one before it is proven, which keeps the order.
+func (a *appending) sendAll(ctx context.Context, entries []NewEntry, outcomes []Outcome) error {
+	for transactions := 1; len(entries) > 0; {
+		batch, began := batchOf(a.log, entries, transactions), time.Now()
+		isLarge := len(batch) > len(batchOf(a.log, entries, 1))
+		count, err := a.sendBatch(ctx, batch, outcomes, isLarge)
+		entries, outcomes = entries[count:], outcomes[count:]
+		switch {
+		case err == nil && count == len(batch) && time.Since(began) < a.client.timeout/4:
+			transactions = min(2*transactions, maxTransactions)
+		case err == nil:
+		case isLarge && count == 0 && ctx.Err() == nil && !is[*ProofError](err):
+			transactions = 1
+		default:
+			for i := range a.unsettled {
+				outcomes[i].Status = StatusUnknown
+			}
+			if count == 0 && a.unsettled > 0 {
+				return &OutcomeUnknownError{Member: a.Member, Cause: err}
+			}
+			return err
+		}
+	}
+	return nil
+}
+
+// sendBatch fills in the outcomes of the entries that the node has answered for, and returns their number.
+func (a *appending) sendBatch(ctx context.Context, batch []NewEntry, outcomes []Outcome, isLarge bool) (int, error) {
+	if isLarge { // it must leave time for a smaller one
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, a.client.timeout)
+		defer cancel()
+	}
 	var encoded []params
 	for _, entry := range batch {
 		encoded = append(encoded, params{"id": entry.ID, "dataHex": hexBytes(entry.Data)})
@@ -111,13 +148,10 @@ func (a *appending) sendBatch(ctx context.Context, batch []NewEntry, outcomes []
 		}
 		a.newest = max(a.newest, outcomes[i].Index)
 	}
-	if err != nil && a.isPending {
-		for i := len(results); i < len(batch); i++ {
-			outcomes[i].Status = StatusUnknown
-		}
-		if len(results) == 0 {
-			err = &OutcomeUnknownError{Member: a.Member, Cause: err}
-		}
+	// Unless a conflict has stopped it, a node may have sent more entries than it answers for.
+	if a.isPending || (len(results) > 0 && !is[*ConflictError](err)) {
+		a.unsettled = max(a.unsettled, len(batch))
 	}
+	a.unsettled = max(0, a.unsettled-len(results))
 	return len(results), err
 }

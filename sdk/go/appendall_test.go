@@ -3,7 +3,9 @@ package quorate
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
+	"time"
 )
 
 func numbered(count int) (entries []NewEntry) {
@@ -34,9 +36,74 @@ func TestEntriesKeepTheirOrderBetweenThoseOfAnotherWriter(t *testing.T) {
 
 func TestABatchIsBoundedInEntriesAndBytes(t *testing.T) {
 	large := NewEntry{"large", make([]byte, MaxDataBytes)}
-	equal(t, len(batchOf(testLog, numbered(257))), 256)
-	equal(t, len(batchOf(testLog, append(numbered(2), large))), 2)
-	equal(t, len(batchOf(testLog, []NewEntry{large, large})), 1)
+	equal(t, len(batchOf(testLog, numbered(257), 1)), 256)
+	equal(t, len(batchOf(testLog, append(numbered(2), large), 1)), 2)
+	equal(t, len(batchOf(testLog, []NewEntry{large, large}, 1)), 1)
+	equal(t, len(batchOf(testLog, numbered(5000), maxTransactions)), 4096)
+	equal(t, len(batchOf(testLog, slices.Repeat([]NewEntry{large}, 20), maxTransactions)), 8)
+}
+
+// sizing connects to a node that takes whole batches, and notes the size of each.
+func sizing(t *testing.T, answer func(*fakeNode, request) reply) (*Client, *fakeNode, *[]int) {
+	chain, sizes := newChain(), new([]int)
+	chain.perTransaction, chain.perCall = 256, 4096
+	node := chain.node("alice", on("log.appendBatch", func(n *fakeNode, r request) reply {
+		*sizes = append(*sizes, len(r.Params.Entries))
+		return answer(n, r)
+	}))
+	return connect(t, Config{Timeout: time.Hour}, node), node, sizes
+}
+
+func TestBatchesGrowAndEachIsProvenByOneReceipt(t *testing.T) {
+	client, node, sizes := sizing(t, always(nil))
+	equal(t, must(client.AppendAll(t.Context(), testLog, numbered(2000), nil))[1999].Index, 2000)
+	equal(t, *sizes, []int{256, 512, 1024, 208})
+	equal(t, node.requests.Load(), 3+2*4) // the first three ask for the member and the chain
+
+	node.requests.Store(0)
+	equal(t, len(must(take(client.Follow(t.Context(), testLog, Oldest()), 2000))), 2000)
+	equal(t, node.requests.Load(), 1)
+}
+
+func TestALargeBatchThatFailsIsRepeatedAtTheFirstSize(t *testing.T) {
+	for _, refusal := range []reply{rpcError(-32602, ""), status(413)} {
+		client, _, sizes := sizing(t, func(_ *fakeNode, r request) reply {
+			return map[bool]reply{true: refusal}[len(r.Params.Entries) > 256]
+		})
+		equal(t, must(client.AppendAll(t.Context(), testLog, numbered(700), nil))[699].Index, 700)
+		equal(t, *sizes, []int{256, 444, 256, 188})
+	}
+}
+
+func TestAllEntriesOfALostLargeBatchStayUnknown(t *testing.T) {
+	replies := []reply{nil, hangUp}
+	client, _, _ := sizing(t, func(*fakeNode, request) (next reply) {
+		if len(replies) == 0 {
+			return rpcError(codeTransactionFailed, "")
+		}
+		next, replies = replies[0], replies[1:]
+		return next
+	})
+	outcomes, err := client.AppendAll(t.Context(), testLog, numbered(800), nil)
+	as[*OutcomeUnknownError](t, err)
+	equal(t, statuses(outcomes), strings.Repeat("a", 256)+strings.Repeat("u", 512)+strings.Repeat("n", 32))
+}
+
+func TestEachTransactionOfABatchIsProven(t *testing.T) {
+	for count, isHonest := range map[int]bool{3: true, 2: false, 0: false, 7: false} {
+		chain := newChain()
+		chain.perCall = 7
+		node := chain.node("alice", on("log.appendBatch", func(n *fakeNode, r request) reply {
+			answer := n.answer(r).(params)
+			answer["earlier"].([]params)[0]["count"], chain.oldest = count, 5
+			return answer
+		}))
+		if outcomes, err := connect(t, Config{}, node).AppendAll(t.Context(), testLog, numbered(7), nil); isHonest {
+			equal(t, statuses(outcomes), "aaaaaaa")
+		} else {
+			failsCheck(t, err, "claim")
+		}
+	}
 }
 
 func fromTheSecondBatch(answer func(*fakeNode, request) reply) func(*fakeNode, request) reply {
@@ -58,20 +125,28 @@ func TestALostAnswerIsRepeatedAndAllBatchesGoToOneMember(t *testing.T) {
 
 func TestAFailureSaysWhatBecameOfEachEntry(t *testing.T) {
 	t.Parallel()
-	for want, answer := range map[string]reply{"aaauuuu": hangUp, "aaannnn": rpcError(codeTransactionFailed, "")} {
-		node := newChain().node("alice", fromTheSecondBatch(always(answer)))
+	refusal := rpcError(codeTransactionFailed, "")
+	for want, intercept := range map[string]func(*fakeNode, request) reply{
+		"uuuuuuu": on("log.appendBatch", always(hangUp)),
+		"nnnnnnn": on("log.appendBatch", always(refusal)),
+		"aaauuuu": fromTheSecondBatch(always(refusal)), // the first call may have sent all
+	} {
+		node := newChain().node("alice", intercept)
 		outcomes, err := connect(t, brief, node).AppendAll(t.Context(), testLog, numbered(7), nil)
 		equal(t, statuses(outcomes), want)
-		equal(t, is[*OutcomeUnknownError](err), want == "aaauuuu")
+		equal(t, is[*OutcomeUnknownError](err), want != "nnnnnnn")
 	}
 }
 
 func TestAConflictStopsTheCall(t *testing.T) {
-	chain := newChain()
-	chain.add("alice", "id-4", []byte("other"))
-	outcomes, err := connect(t, Config{}, chain.node("alice", nil)).AppendAll(t.Context(), testLog, numbered(7), nil)
-	equal(t, statuses(outcomes), "aaaacnn")
-	equal(t, as[*ConflictError](t, err).Index, 1)
+	// A call that was answered in part, without a conflict, may have sent the rest.
+	for used, want := range map[string]string{"id-1": "acnnnnn", "id-4": "aaaacuu"} {
+		chain := newChain()
+		chain.add("alice", used, []byte("other"))
+		outcomes, err := connect(t, Config{}, chain.node("alice", nil)).AppendAll(t.Context(), testLog, numbered(7), nil)
+		equal(t, statuses(outcomes), want)
+		equal(t, as[*ConflictError](t, err).Index, 1)
+	}
 }
 
 func TestANodeThatAppendsABatchInAnotherOrderIsCaught(t *testing.T) {

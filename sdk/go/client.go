@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"net/http"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -28,9 +27,12 @@ type Config struct {
 // A Client reads and writes at the nodes of one chain, and verifies their answers. It is safe for concurrent use.
 //
 // It stays with a node until that fails, and then tries the next. Nodes that are unreachable, stale or overloaded are
-// tried again until the deadline, and the call then fails with [ErrUnavailable]. Besides the errors that it names, a
-// method can fail with [ErrInvalid], [ErrHistoryChanged], a [*ProofError], an [*RPCError], an [*HTTPError], or the
-// error of its context, of a token file or of a certificate.
+// tried again until the deadline, and the call then fails with [ErrUnavailable]. Until a node has answered this client,
+// however, a call fails at once with [ErrNoNode] if no URL leads to a node. If the whole chain is overloaded, a write
+// waits for as long as its node says, and is then repeated there.
+//
+// Besides the errors that it names, a method can fail with [ErrInvalid], [ErrHistoryChanged], a [*ProofError], an
+// [*RPCError], an [*HTTPError], or the error of its context, of a token file or of a certificate.
 type Client struct {
 	verifier        *Verifier
 	nodes           []*node
@@ -44,7 +46,7 @@ type Client struct {
 	height int64 // of the newest block that was proven
 }
 
-// NewClient checks a configuration, and calls no node. It fails like [NewVerifier].
+// NewClient checks a configuration and the proxy variables, and calls no node. It fails like [NewVerifier].
 func NewClient(config Config) (*Client, error) {
 	verifier, err := NewVerifier(config.Genesis, config.Trusted)
 	if err != nil {
@@ -60,28 +62,23 @@ func NewClient(config Config) (*Client, error) {
 		logger:   cmp.Or(config.Logger, slog.Default()),
 		height:   config.Trusted.Height,
 	}
-	connections := &http.Client{
-		Transport: &http.Transport{
-			Proxy:                  http.ProxyFromEnvironment,
-			TLSClientConfig:        config.TLS.Clone(),
-			TLSHandshakeTimeout:    5 * time.Minute, // a handshake outlives the call that began it
-			MaxIdleConnsPerHost:    16,
-			IdleConnTimeout:        20 * time.Second,
-			MaxResponseHeaderBytes: 64 << 10,
-		},
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-	}
-	for _, n := range config.Nodes {
-		if err := n.check(); err != nil {
+	var answered atomic.Bool
+	for _, given := range config.Nodes {
+		n, err := newNode(given, config.TLS, verifier.genesis.chain, &answered)
+		if err != nil {
 			return nil, err
 		}
-		c.nodes = append(c.nodes, &node{Node: n, http: connections, chain: verifier.genesis.chain})
+		c.nodes = append(c.nodes, n)
 	}
 	return c, nil
 }
 
 // Close closes the idle connections. It does not interrupt calls.
-func (c *Client) Close() { c.nodes[0].http.CloseIdleConnections() }
+func (c *Client) Close() {
+	for _, n := range c.nodes {
+		n.http.CloseIdleConnections()
+	}
+}
 
 // withDeadline applies the client's timeout, unless the caller has set a deadline.
 func (c *Client) withDeadline(ctx context.Context) (context.Context, context.CancelFunc) {

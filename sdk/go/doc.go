@@ -7,7 +7,7 @@
 //
 // # What rests on a node's word
 //
-//   - A log's terms, from [Client.Terms].
+//   - A log's terms, from [Client.Terms], and the result of [Client.Call].
 //   - That a write was refused or has failed, as an [RPCError] says. A node that signs for you can always write what
 //     it likes.
 //   - The member that a node belongs to, unless [AppendOptions] names it, [Appended.Repeated] and [StatusRepeated].

@@ -13,6 +13,10 @@ var (
 	ErrUnsupported = errors.New("not supported by this package")
 	// ErrUnavailable reports that no node could serve the call before its deadline. Nothing was written.
 	ErrUnavailable = errors.New("no node could serve the call in time")
+	// ErrNoNode reports that no node has ever answered this client, and that every URL refuses the connection, has an
+	// unknown host or leads to something else. It comes with an [*HTTPError] if a web server has answered, and otherwise
+	// with ErrUnavailable, because a node may yet start there. Nothing was written.
+	ErrNoNode = errors.New("found no Quorate node")
 	// ErrStale reports that a node has proven a block that is too old. It comes with ErrUnavailable.
 	ErrStale = errors.New("the proven block is too old")
 	// ErrHistoryChanged reports that a position, or every reachable node, is of another chain than the genesis, or
@@ -88,7 +92,7 @@ func (e *OutcomeUnknownError) Error() string {
 		return fmt.Sprintf("the entries may be appended, so repeat the call with the member %q: %v", e.Member, e.Cause)
 	}
 	if e.ID == "" {
-		return fmt.Sprintf("the write may take effect, so read the key before you repeat it: %v", e.Cause)
+		return fmt.Sprintf("the write may take effect, so read the state before you repeat it: %v", e.Cause)
 	}
 	return fmt.Sprintf("the entry may be appended, so repeat the call with the id %q and the member %q: %v",
 		e.ID, e.Member, e.Cause)
@@ -131,6 +135,8 @@ func (e *HTTPError) Error() string {
 		advice = "the token is missing, invalid or expired, so ask the node's operator for one"
 	case 403:
 		advice = "ask the node's operator to allow this host name"
+	case 407:
+		advice = "check the user name and password of the proxy"
 	}
 	return fmt.Sprintf("HTTP status %d without a JSON-RPC response: %s", e.Status, advice)
 }

@@ -26,6 +26,9 @@ func (v *Verifier) Export(file io.Reader, log string, each func(Entry) error) (E
 	if err := checkLogName(log); err != nil {
 		return Export{}, err
 	}
+	if file == nil {
+		return Export{}, invalid("the file must not be nil")
+	}
 	line := make([]byte, len(exportLine))
 	if _, err := io.ReadFull(file, line); err != nil && !isEnd(err) {
 		return Export{}, err

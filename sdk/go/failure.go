@@ -1,10 +1,14 @@
 package quorate
 
 import (
+	"context"
 	"crypto/tls"
 	"errors"
+	"math"
+	"net"
 	"net/http"
 	"slices"
+	"time"
 )
 
 // The codes of docs/reference/errors.md.
@@ -14,6 +18,8 @@ const (
 	codeTransactionRefused = -32001
 	codeNotFinalInTime     = -32002
 	codeOverloaded         = -32005
+	codeNoInstanceKey      = -32006
+	codePermissionDenied   = -32007
 	codeStorageFailed      = -32011
 	codeStale              = -32012
 	codeChainMismatch      = -32013
@@ -55,13 +61,39 @@ func classify(err error) failure {
 	case is[*exchangeError](err) && !is[*tls.CertificateVerificationError](err):
 		return unreachable
 	}
-	if e, ok := errors.AsType[*HTTPError](err); ok && (e.Status >= 500 || e.Status == http.StatusTooManyRequests) {
+	if e, ok := errors.AsType[*HTTPError](err); ok && !e.isRefusal() {
 		return unreachable
 	}
 	if e, ok := errors.AsType[*RPCError](err); ok && (e.concernsNode() || e.Code == codeNotFinalInTime) {
 		return busy
 	}
 	return refused
+}
+
+// isRefusal reports whether the status concerns the caller or its request, so that waiting does not help.
+func (e *HTTPError) isRefusal() bool {
+	return slices.Contains([]int{
+		http.StatusUnauthorized, http.StatusForbidden, http.StatusProxyAuthRequired, http.StatusRequestEntityTooLarge,
+	}, e.Status)
+}
+
+// suggestsWrongURL reports whether something has shown that no node is there, as opposed to being slow or overloaded.
+func suggestsWrongURL(err error) bool {
+	if classify(err) != unreachable || errors.Is(err, context.Canceled) {
+		return false
+	}
+	if e, ok := errors.AsType[*HTTPError](err); ok {
+		return e.Status == http.StatusNotImplemented ||
+			(e.Status < 500 && e.Status != http.StatusRequestTimeout && e.Status != http.StatusTooManyRequests)
+	}
+	e, ok := errors.AsType[net.Error](err)
+	return !ok || !e.Timeout()
+}
+
+// dependsOnNode reports whether another node may accept what one has refused, since tokens and keys differ.
+func dependsOnNode(err error) bool {
+	e, ok := errors.AsType[*RPCError](err)
+	return classify(err) == refused && (!ok || e.Code == codeNoInstanceKey || e.Code == codePermissionDenied)
 }
 
 func (e *RPCError) concernsNode() bool {
@@ -77,19 +109,31 @@ func mayHaveExecuted(err error) bool {
 		return e.Code == codeNotFinalInTime || (e.concernsNode() && !sentNothing)
 	}
 	if e, ok := errors.AsType[*HTTPError](err); ok {
-		return e.Status < 300 || e.Status >= 500
+		return e.Status < 300 || (e.Status >= 500 && e.Status != http.StatusNotImplemented)
 	}
 	e, ok := errors.AsType[*exchangeError](err)
 	return ok && e.sent
 }
 
-// endIfRejected ends a write that the chain's rules reject, since another member's node must not sign it instead.
-func endIfRejected(err error) error {
-	if e, ok := errors.AsType[*RPCError](err); ok &&
-		(e.Code == codeTransactionFailed || (e.Code == codeTransactionRefused && !e.concernsNode())) {
-		return final{err}
+// endIfRejected keeps a write that has had no effect from going to another node, if the reason concerns the chain.
+// Another member's node must not sign what the chain's rules reject, and every node has the same backlog.
+func endIfRejected(n *node, err error) error {
+	e, ok := errors.AsType[*RPCError](err)
+	switch {
+	case ok && e.Data.Code == "MEMPOOL_FULL" && e.Data.RetryAfterMillis > 0:
+		return backlog{err, time.Duration(min(e.Data.RetryAfterMillis, math.MaxInt32)) * time.Millisecond}
+	case ok && (e.Code == codeTransactionFailed || (e.Code == codeTransactionRefused && !e.concernsNode())):
+		return final{n.name(err)}
 	}
 	return err
+}
+
+// endUnlessRepeatable is endIfRejected for a write without an id, which must not take effect twice.
+func endUnlessRepeatable(n *node, err error) error {
+	if mayHaveExecuted(err) {
+		return final{&OutcomeUnknownError{Cause: n.name(err)}}
+	}
+	return endIfRejected(n, err)
 }
 
 func is[E error](err error) bool {

@@ -25,17 +25,19 @@ var (
 // A fakeChain has one validator and one log, and makes genuine receipts.
 type fakeChain struct {
 	sync.Mutex
-	id           Hash
-	height       int64
-	age          time.Duration // of the newest block
-	entries      []*logpb.Entry
-	oldest       int64
-	hash         Hash
-	transactions map[Hash][]byte // their receipts
+	id                      Hash
+	height                  int64
+	age                     time.Duration // of the newest block
+	entries                 []*logpb.Entry
+	oldest                  int64
+	perTransaction, perCall int // how many entries of a batch a node sends
+	hash                    Hash
+	transactions            map[Hash][]byte // their receipts
 }
 
 func newChain(data ...string) *fakeChain {
 	chain := &fakeChain{id: testGenesis.chain, height: 1, oldest: 1, transactions: map[Hash][]byte{}}
+	chain.perTransaction, chain.perCall = 3, 3
 	chain.hash = hashOf("quorate.log.name.v1", []byte(testLog))
 	for _, text := range data {
 		chain.add("alice", "", []byte(text))

@@ -136,18 +136,29 @@ func (n *fakeNode) answer(r request) reply {
 	case r.Method == "log.append":
 		return n.append(p.ID, p.DataHex, p.IfIndex)
 	case r.Method == "log.appendBatch":
-		var answers []params
-		var calls []executed
-		for _, entry := range p.Entries[:min(3, len(p.Entries))] { // a node may send only the first entries
-			answer, call := n.apply(entry.ID, entry.DataHex, nil)
-			if answers, calls = append(answers, answer), append(calls, call); answer["index"] == nil {
-				break
-			}
-		}
-		id := c.execute("log", calls...)
-		return params{"entries": answers, "txId": id, "height": c.height}
+		return n.appendBatch(r)
 	}
 	return params{}
+}
+
+func (n *fakeNode) appendBatch(r request) reply {
+	c := n.chain
+	var answers, transactions []params
+	var calls []executed
+	entries := r.Params.Entries[:min(c.perCall, len(r.Params.Entries))]
+	for i, entry := range entries {
+		answer, call := n.apply(entry.ID, entry.DataHex, nil)
+		answers, calls = append(answers, answer), append(calls, call)
+		if len(calls) == c.perTransaction || i == len(entries)-1 || answer["index"] == nil {
+			id := c.execute("log", calls...)
+			transactions, calls = append(transactions, params{"txId": id, "height": c.height, "count": len(calls)}), nil
+		}
+		if answer["index"] == nil {
+			break
+		}
+	}
+	last := len(transactions) - 1
+	return params{"entries": answers, "earlier": transactions[:last], "txId": transactions[last]["txId"], "height": c.height}
 }
 
 func (n *fakeNode) append(id string, data []byte, ifIndex *int64) reply {

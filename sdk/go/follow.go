@@ -7,27 +7,30 @@ import (
 	"time"
 )
 
-const maxPage = 1000
-
 // Follow yields the proven entries of a log in order and without gaps, and waits for new ones. It outlasts nodes that
 // are unavailable or behind the position, and reports that to the logger. It ends when the loop does, or by yielding
-// one error: that of the context, or any other of [Client.Read]. To resume, follow after the last entry's Position.
+// one error: that of the context, or any other of [Client.Read], including [ErrNoNode]. To resume, follow after the
+// last entry's Position.
 //
 // Each page has the time [Config.Timeout]. After a page that has not arrived in that time, it asks for smaller ones.
 func (c *Client) Follow(ctx context.Context, log string, start Start) iter.Seq2[Entry, error] {
 	return func(yield func(Entry, error) bool) {
-		next, hasWaited, limit := start, false, maxPage
+		next, hasWaited, limit := start, false, MaxEntries
 		var noticed time.Time
 		for ctx.Err() == nil {
 			began := time.Now()
 			bounded, cancel := context.WithTimeout(ctx, c.timeout)
 			page, err := c.Read(bounded, log, next, limit)
 			cancel()
+			if errors.Is(err, ErrNoNode) {
+				yield(Entry{}, err)
+				return
+			}
 			// consistency.md, Slow links.
 			if errors.Is(err, ErrUnavailable) {
 				limit = max(1, limit/8)
 			} else if time.Since(began) < c.timeout/4 {
-				limit = min(2*limit, maxPage)
+				limit = min(2*limit, MaxEntries)
 			}
 			if errors.Is(err, ErrUnavailable) || errors.Is(err, ErrBehind) || ctx.Err() != nil {
 				if ctx.Err() == nil && time.Since(noticed) > time.Minute {

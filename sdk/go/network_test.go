@@ -84,7 +84,7 @@ func TestNetworkAppendsUnderTermsAndReportsDeletedEntries(t *testing.T) {
 	config.Nodes = config.Nodes[:1] // the client does not know the heights of the calls of admin
 	client, ctx, log := connect(t, config), t.Context(), freshName()
 	admin := func(method string, arguments params) {
-		check(t, client.nodes[0].call(ctx, method, arguments, new(any)))
+		check(t, client.Call(ctx, method, arguments, nil))
 	}
 	admin("log.share", params{"log": log, "writers": []string{}, "retentionMillis": 1})
 	equal(t, must(client.Terms(ctx, log)), Terms{Members: []string{"alice"}, Retention: time.Millisecond, Revision: 1})
@@ -206,4 +206,12 @@ func TestNetworkAppendsManyEntriesInOrderAndFindsOneByItsID(t *testing.T) {
 	equal(t, texts(must(client.Find(ctx, log, "alice", "id-7")).Entries), "7")
 	matches(t, errorOf(client.Find(ctx, log, "alice", "b")), ErrNotFound)
 	equal(t, as[*RPCError](t, errorOf(client.Read(ctx, "alise/orders", Oldest(), 1))).Data.Code, "UNKNOWN_MEMBER")
+}
+
+func TestNetworkProvesAConflictInALaterTransactionOfABatch(t *testing.T) {
+	client, ctx, log := connect(t, network(t)), t.Context(), freshName()
+	check(t, errorOf(client.Append(ctx, log, []byte("other"), &AppendOptions{ID: "id-700"})))
+	outcomes, err := client.AppendAll(ctx, log, numbered(768), nil)
+	equal(t, as[*ConflictError](t, err).Index, 1)
+	equal(t, statuses(outcomes[699:702]), "acn")
 }

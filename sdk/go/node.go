@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"crypto/rand"
+	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -28,17 +29,24 @@ type Node struct {
 // String returns the URL, so that printing a Node or a [Config] does not disclose the token.
 func (n Node) String() string { return n.URL }
 
-func (n Node) check() error {
+func (n Node) check() (*url.URL, error) {
 	parsed, err := url.Parse(n.URL)
 	switch {
-	case err != nil || (parsed.Scheme != "http" && parsed.Scheme != "https") || parsed.Host == "" || parsed.User != nil:
-		return invalid("write a node's URL as http://HOST:PORT or https://HOST:PORT, without a user or password")
+	case err != nil || (parsed.Scheme != "http" && parsed.Scheme != "https") || !hasAddress(parsed) || parsed.User != nil:
+		// The message omits the URL, which may contain a secret.
+		return nil, invalid("write a node's URL as http://HOST:PORT or https://HOST:PORT, with a port from 1 to 65535, " +
+			"and without a user or password")
 	case n.Token != "" && n.TokenFile != "":
-		return invalid("give either Token or TokenFile for %s", n)
+		return nil, invalid("give either Token or TokenFile for %s", n)
 	case n.Token != "" && !isToken(n.Token):
-		return invalid("the token for %s must be one word of printable ASCII", n)
+		return nil, invalid("the token for %s must be one word of printable ASCII", n)
 	}
-	return nil
+	return parsed, nil
+}
+
+func hasAddress(u *url.URL) bool {
+	port, _ := strconv.Atoi(u.Port())
+	return u.Hostname() != "" && (u.Port() == "" || within(port, 1, 65_535))
 }
 
 func isToken(text string) bool {
@@ -59,10 +67,31 @@ func (n Node) token() (string, error) {
 // A node is a Node that a client calls.
 type node struct {
 	Node
-	http   *http.Client
-	chain  Hash // which every request names
-	member atomic.Pointer[string]
+	http     *http.Client
+	route    string       // names the proxy for a message, if there is one
+	chain    Hash         // which every request names
+	answered *atomic.Bool // whether any node has ever answered this client
+	member   atomic.Pointer[string]
 }
+
+func newNode(given Node, config *tls.Config, chain Hash, answered *atomic.Bool) (*node, error) {
+	target, err := given.check()
+	if err != nil {
+		return nil, err
+	}
+	proxy, err := proxyFor(target)
+	if err != nil {
+		return nil, err
+	}
+	n := &node{Node: given, http: newConnections(proxy, config), chain: chain, answered: answered}
+	if proxy != nil {
+		n.route = " through the proxy " + proxy.Host
+	}
+	return n, nil
+}
+
+// name adds the node to its error.
+func (n *node) name(err error) error { return fmt.Errorf("%s%s: %w", n.URL, n.route, err) }
 
 type params map[string]any
 
@@ -76,26 +105,35 @@ func (e *exchangeError) Unwrap() error { return e.error }
 
 // call makes one JSON-RPC request, and decodes its result.
 func (n *node) call(ctx context.Context, method string, arguments params, result any) error {
+	answer, err := n.request(ctx, method, arguments, true)
+	if err == nil && json.Unmarshal(answer, result) != nil {
+		return &exchangeError{fmt.Errorf("the result of %s is malformed", method), true}
+	}
+	return err
+}
+
+func (n *node) request(ctx context.Context, method string, arguments params, lean bool) (json.RawMessage, error) {
 	token, err := n.token()
 	if err != nil {
-		return err
+		return nil, err
 	}
 	id := rand.Text()
-	status, body, err := n.post(ctx, token, id, method, arguments)
+	status, body, err := n.post(ctx, token, id, method, arguments, lean)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	var response struct {
 		ID     json.RawMessage
 		Result json.RawMessage
 		Error  *RPCError
 	}
-	if json.Unmarshal(body, &response) != nil || (response.Error == nil && response.Result == nil) {
-		return &HTTPError{status}
+	if json.Unmarshal(body, &response) != nil || (response.Result == nil && (response.Error == nil || response.Error.Code == 0)) {
+		return nil, &HTTPError{status}
 	}
+	n.answered.Store(true)
 	// A node that refuses a request without reading it names no id.
 	if answered := string(response.ID); answered != "" && answered != "null" && answered != strconv.Quote(id) {
-		return &exchangeError{errors.New("the response answers another request: check any proxy before the node"), true}
+		return nil, &exchangeError{errors.New("the response answers another request: check any proxy before the node"), true}
 	}
 	if response.Error != nil {
 		if response.Error.Code == codeChainMismatch {
@@ -103,21 +141,18 @@ func (n *node) call(ctx context.Context, method string, arguments params, result
 				Error struct{ Data struct{ ChainID Hash } }
 			}
 			if json.Unmarshal(body, &refusal) == nil {
-				return otherChain("the node", refusal.Error.Data.ChainID, n.chain)
+				return nil, otherChain("the node", refusal.Error.Data.ChainID, n.chain)
 			}
 		}
 		if token != "" {
 			response.Error.Message = strings.ReplaceAll(response.Error.Message, token, "TOKEN")
 		}
-		return response.Error
+		return nil, response.Error
 	}
-	if json.Unmarshal(response.Result, result) != nil {
-		return &exchangeError{fmt.Errorf("the result of %s is malformed", method), true}
-	}
-	return nil
+	return response.Result, nil
 }
 
-func (n *node) post(ctx context.Context, token, id, method string, arguments params) (int, []byte, error) {
+func (n *node) post(ctx context.Context, token, id, method string, arguments params, lean bool) (int, []byte, error) {
 	body, err := json.Marshal(params{"jsonrpc": "2.0", "id": id, "method": method, "params": arguments})
 	if err != nil {
 		return 0, nil, err
@@ -130,8 +165,10 @@ func (n *node) post(ctx context.Context, token, id, method string, arguments par
 		return 0, nil, err
 	}
 	query := request.URL.Query()
-	query.Set("chainId", n.chain.String())  // rpc.md, Naming the chain
-	query.Set("lean", "true")               // rpc.md, Lean answers
+	query.Set("chainId", n.chain.String()) // rpc.md, Naming the chain
+	if lean {                              // rpc.md, Lean answers
+		query.Set("lean", "true")
+	}
 	if deadline, ok := ctx.Deadline(); ok { // rpc.md, Timeouts
 		query.Set("timeoutMillis", strconv.FormatInt(max(0, time.Until(deadline).Milliseconds()), 10))
 	}
@@ -142,11 +179,11 @@ func (n *node) post(ctx context.Context, token, id, method string, arguments par
 	}
 	response, err := n.http.Do(request)
 	if err != nil {
-		return 0, nil, &exchangeError{errors.Unwrap(err), connected.Load()} // without the URL, which callers add
+		return 0, nil, n.lost(errors.Unwrap(err), connected.Load()) // without the URL, which callers add
 	}
 	defer response.Body.Close()
 	limit := mib
-	if method == "chain.receipt" {
+	if method == "chain.receipt" || !lean {
 		limit += 20 * mib // the longest receipt, in hex
 	}
 	body, err = io.ReadAll(io.LimitReader(response.Body, int64(limit)+1))
@@ -154,7 +191,15 @@ func (n *node) post(ctx context.Context, token, id, method string, arguments par
 		err = fmt.Errorf("the response to %s has more than %d bytes", method, limit)
 	}
 	if err != nil {
-		return 0, nil, &exchangeError{err, true}
+		return 0, nil, n.lost(err, true)
 	}
 	return response.StatusCode, body, nil
+}
+
+// lost also closes the idle connections: what has cut one has probably cut all, and each would cost a call its time.
+func (n *node) lost(err error, sent bool) error {
+	if sent {
+		n.http.CloseIdleConnections()
+	}
+	return &exchangeError{err, sent}
 }

@@ -53,8 +53,8 @@ func TestATokenIsNeverShown(t *testing.T) {
 	for _, shown := range []any{
 		config,
 		as[*RPCError](t, errorOf(readAll(t, connect(t, config)))),
-		Node{URL: "http://node", Token: "s3cret\n"}.check().Error(),
-		Node{URL: "http://user:s3cret@node"}.check().Error(),
+		errorOf(Node{URL: "http://node", Token: "s3cret\n"}.check()).Error(),
+		errorOf(Node{URL: "http://user:s3cret@node"}.check()).Error(),
 	} {
 		equal(t, strings.Contains(fmt.Sprintf("%+v", shown), "s3cret"), false)
 	}
@@ -87,6 +87,13 @@ func TestBadInputIsRefusedBeforeAnythingIsSent(t *testing.T) {
 		errorOf(NewClient(Config{Genesis: testGenesis, Nodes: nodes, Trusted: Block{Height: 5}})),
 		errorOf(NewClient(Config{Genesis: testGenesis, Nodes: []Node{{URL: "node:9944"}}})),
 		errorOf(NewClient(Config{Genesis: testGenesis, Nodes: []Node{{"http://node", "token", "file"}}})),
+		errorOf(NewClient(Config{Genesis: testGenesis, Nodes: []Node{{URL: "http://node:99440"}}})),
+		errorOf(NewClient(Config{Genesis: testGenesis, Nodes: []Node{{URL: "http://:9944"}}})),
+		errorOf(c.verifier.Range(nil, "short", 1, 0)),
+		errorOf(c.verifier.Export(nil, testLog, nil)),
+		errorOf(c.Append(ctx, testLog, nil, &AppendOptions{Member: "alice/orders"})),
+		c.Call(ctx, "log.trim", nil, struct{}{}),
+		c.Call(ctx, "log.trim", map[string]any{"log": t.Name}, nil),
 		errorOf(ParseBlock("0:" + Hash{1}.String())),
 		errorOf(c.Append(ctx, "short", nil, nil)),
 		errorOf(c.Append(ctx, testLog, make([]byte, MaxDataBytes+1), nil)),

@@ -46,11 +46,21 @@ func checkLogName(log string) error {
 	return nil
 }
 
+func checkMember(member string) error {
+	if !memberPattern.MatchString(member) {
+		return invalid("a member's name has 1 to 64 of A-Z a-z 0-9 . _ -")
+	}
+	return nil
+}
+
 func runningHash(entry []byte) Hash { return hashOf("quorate.log.entry.v1", entry) }
 
 // Range verifies the receipt of entries of the log MEMBER/NAME or @NAME. They must begin at the index first, and reach
 // at least the index last. If last is 0, any number will do, but none only if the log ends before first.
 func (v *Verifier) Range(receipt []byte, log string, first, last int64) (Range, error) {
+	if err := checkLogName(log); err != nil {
+		return Range{}, err
+	}
 	if first < 1 || (last != 0 && last < first) {
 		return Range{}, invalid("the first index must be at least 1, and the last must be 0 or at least the first")
 	}

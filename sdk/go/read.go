@@ -131,11 +131,8 @@ func (c *Client) fetchRange(
 // entry. It fails with [ErrNotFound] if there is provably none, and with a [*TrimmedError] if the entry was deleted and
 // its id is still known. It needs a node of 0.6.0.
 func (c *Client) Find(ctx context.Context, log, member, id string) (Range, error) {
-	if err := cmp.Or(checkLogName(log), checkID(id)); err != nil {
+	if err := cmp.Or(checkLogName(log), checkMember(member), checkID(id)); err != nil {
 		return Range{}, err
-	}
-	if !memberPattern.MatchString(member) {
-		return Range{}, invalid("a member's name has 1 to 64 of A-Z a-z 0-9 . _ -")
 	}
 	return failover(ctx, c, &c.reader, func(ctx context.Context, n *node) (Range, error) {
 		index, err := c.indexAt(ctx, n, log, member, id, 0)

@@ -119,7 +119,7 @@ func TestAFollowerOutlastsAnOutage(t *testing.T) {
 	}), nil))
 	client := connect(t, config, chain.node("alice", func(*fakeNode, request) reply {
 		if isDown {
-			return hangUp
+			return status(503)
 		}
 		return nil
 	}))
@@ -185,7 +185,7 @@ func TestANodeCannotHideTheOldestEntry(t *testing.T) {
 func TestAFollowerAsksForSmallerPagesUntilOneArrives(t *testing.T) {
 	t.Parallel()
 	node := newChain("a", "b").node("alice", func(_ *fakeNode, r request) reply {
-		return map[bool]reply{true: silent}[r.Params.Limit > 125]
+		return map[bool]reply{true: silent}[r.Params.Limit > 1024]
 	})
 	ctx, cancel := context.WithTimeout(t.Context(), time.Hour) // a follower's deadline is not that of one page
 	defer cancel()

@@ -88,10 +88,8 @@ func (c *Client) write(
 			return answer, err
 		}
 		// Once it is sent, no other node can get the write, so this one may use all the time.
-		if err = n.call(ctx, method, arguments, &answer); mayHaveExecuted(err) {
-			return answer, final{&OutcomeUnknownError{Cause: err}}
-		}
-		return answer, endIfRejected(err)
+		err = n.call(ctx, method, arguments, &answer)
+		return answer, endUnlessRepeatable(n, err)
 	})
 	if err != nil {
 		return Transaction{}, err

@@ -231,6 +231,7 @@ func TestVerifierDemandsTheKey(t *testing.T) {
 	verifier, encoded, r := vectorReceipt(t, "a key")
 	equal(t, must(verifier.Key(encoded, r.GetEntry().Name)).Exists, true)
 	failsCheck(t, errorOf(verifier.Key(encoded, "alice/other")), "claim")
+	matches(t, errorOf(verifier.Key(encoded, "other")), ErrInvalid)
 	failsCheck(t, errorOf(verifier.Transaction(encoded, Hash{})), "claim")
 	failsCheck(t, errorOf(verifier.NeverExecuted(encoded, Hash{}, time.UnixMilli(0))), "claim")
 	failsCheck(t, errorOf(verifier.Range(encoded, "@shared", 1, 0)), "claim")
@@ -238,8 +239,8 @@ func TestVerifierDemandsTheKey(t *testing.T) {
 	verifier, encoded, r = vectorReceipt(t, "an absent key, at another leaf")
 	equal(t, must(verifier.Key(encoded, r.GetEntry().Name)).Exists, false)
 
-	verifier, encoded, r = vectorReceipt(t, "an instance")
-	failsCheck(t, errorOf(verifier.Key(encoded, r.GetEntry().Name)), "claim")
+	ofAnotherTable := newChain().idReceipt("alice/key")
+	failsCheck(t, errorOf(must(NewVerifier(testGenesis, Block{})).Key(ofAnotherTable, "alice/key")), "claim")
 }
 
 func TestVerifierDemandsTheTransaction(t *testing.T) {

@@ -1,6 +1,7 @@
 package quorate
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -76,7 +77,7 @@ func (v *Verifier) Key(receipt []byte, key string) (Value, error) {
 	}
 	claim, stored := r.GetEntry(), new(kvpb.Entry)
 	if tableOf(claim) != "kv/values" || claim.Name != key || proto.Unmarshal(claim.Value, stored) != nil {
-		return Value{}, refuse("claim", "it is not about the key %q", key)
+		return Value{}, cmp.Or(checkKey(key), refuse("claim", "it is not about the key %q", key))
 	}
 	return Value{proof, claim.Value != nil, stored.Value, stored.Owner, int64(stored.Height)}, nil
 }

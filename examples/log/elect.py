@@ -47,6 +47,8 @@ def patiently(call, *arguments, **options):
     while True:
         try:
             return call(*arguments, **options)
+        except quorate.NoNodeError:
+            raise  # No node has ever answered, so the URL is probably wrong.
         except (quorate.UnavailableError, quorate.OutcomeUnknownError) as error:
             logging.warning("retrying: %s", error)
             time.sleep(1)

@@ -50,6 +50,8 @@ def wait_or_raise(failure):
     if isinstance(failure, quorate.RpcError) and failure.reason in TEMPORARY_REFUSALS:
         # At most a minute, since the members may raise the budget meanwhile.
         seconds = min(failure.data.get("retryAfterMillis", 1000) / 1000, 60)
+    elif isinstance(failure, quorate.NoNodeError):
+        raise failure  # No node has ever answered, so a URL is probably wrong.
     elif not isinstance(failure, quorate.UnavailableError | quorate.OutcomeUnknownError):
         raise failure
     logging.warning("trying again: %s", failure)

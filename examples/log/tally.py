@@ -78,6 +78,8 @@ def is_temporary(error):
     """An unknown outcome is too, because a second attestation only replaces the first."""
     if isinstance(error, quorate.RpcError):
         return error.reason in TEMPORARY_REFUSALS
+    if isinstance(error, quorate.NoNodeError):
+        return False  # No node has ever answered, so the URL is probably wrong.
     return isinstance(error, quorate.UnavailableError | quorate.OutcomeUnknownError)
 
 

@@ -38,8 +38,10 @@ class Chain:
         self.height = 1
         self.age_seconds = 0
         self.oldest = 1
-        self.batch_limit = 256
+        self.batch_limit = 4096
+        self.transaction_limit = 256
         self.entries: list[log_pb2.Entry] = []
+        self._by_id: dict[tuple[str, str], log_pb2.Entry] = {}
         self.transactions: dict[str, bytes] = {}
         self.hash = sha256(b"quorate.log.name.v1", LOG.encode())
         for data in entries:
@@ -50,6 +52,7 @@ class Chain:
             index=len(self.entries) + 1, previous_hash=self.hash, member=member, id=entry_id, data=data
         )
         self.entries.append(entry)
+        self._by_id[member, entry_id] = entry
         self.hash = running_hash(entry.SerializeToString())
         self.height += 1
         return entry.index
@@ -91,12 +94,14 @@ class Chain:
             applied.append(self._apply(member, entry))
             if "index" not in applied[-1][0]:
                 break
-        return {"entries": [each[0] for each in applied], **self._execute("log", [each[1:] for each in applied])}
+        parts = [applied[at : at + self.transaction_limit] for at in range(0, len(applied), self.transaction_limit)]
+        *earlier, last = (self._execute("log", [each[1:] for each in p]) | {"count": len(p)} for p in parts or [[]])
+        return {"entries": [each[0] for each in applied], "earlier": earlier, **last}
 
     def _apply(self, member: str, params: Json) -> tuple[Json, Message, Message]:
         data, index = bytes.fromhex(params["dataHex"]), len(self.entries) + 1
         call = log_v2_pb2.Append(log=LOG, data=data, id=params["id"], if_index=params.get("ifIndex"))
-        if earlier := next((e for e in self.entries if (e.member, e.id) == (member, call.id)), None):
+        if earlier := self._by_id.get((member, call.id)):
             outcome, index = "repeated" if earlier.data == data else "conflict", earlier.index
         elif call.if_index not in (0, index):
             outcome = "unmet"

@@ -1,9 +1,12 @@
 """Appends, and the proofs of their outcomes (log.md, Append)."""
 
+import time
 from collections.abc import Mapping, Sequence
 from functools import partial
 
-from quorate._answers import find, malformed, required
+from quorate import _arguments
+from quorate._answers import find, malformed, optional, required
+from quorate._batches import MAX_TRANSACTIONS, TRANSACTION_ENTRIES, batch_of
 from quorate._endpoint import Endpoint
 from quorate._errors import (
     IdConflictError,
@@ -19,12 +22,8 @@ from quorate._failover import logger
 from quorate._outcomes import Appended, Outcome, Status
 from quorate._proto.log_v2_pb2 import Append, Call, Result
 from quorate._prover import Prover
-from quorate._reader import Reader
+from quorate._reader import MAX_PAGE, Reader
 from quorate._write import Write
-
-_BATCH_ENTRIES = 256
-# About as much as fits into one transaction. A node would leave the rest of a longer batch unsent.
-_BATCH_BYTES = 48 << 10
 
 
 class Appender:
@@ -33,8 +32,9 @@ class Appender:
     def __init__(self, prover: Prover, log: str, member: str | None, if_exists: bool) -> None:
         self._prover = prover
         self._log = log
-        self._member = member
-        self._if_exists = if_exists
+        self._member = None if member is None else _arguments.member(member)
+        self._if_exists = _arguments.of_type("if_exists", if_exists, bool)
+        self._sent = 0  # how many of the first entries may have been sent
 
     def one(self, call: Append, deadline: float) -> Appended:
         params: dict[str, object] = {**self._params(call), "dataHex": call.data.hex(), "id": call.id}
@@ -56,19 +56,29 @@ class Appender:
     def all(self, calls: Sequence[Append], timeout: float | None) -> list[Outcome]:
         """A batch is sent only when the one before it is proven, which keeps the order."""
         outcomes: list[Outcome] = []
-        while len(outcomes) < len(calls):
-            batch = _batch(calls, len(outcomes))
+        transactions = 1
+        while (first := len(outcomes)) < len(calls):
+            batch = batch_of(calls, first, transactions)
+            began, deadline = time.monotonic(), self._prover.nodes.deadline(timeout)
             try:
-                self._append_batch(batch, outcomes, self._prover.nodes.deadline(timeout))
+                self._append_batch(batch, outcomes, deadline)
             except QuorateError as failure:
                 if isinstance(failure, OutcomeUnknownError):
-                    outcomes += (Outcome(call.id, "unknown") for call in batch)
-                outcomes += [Outcome(call.id, "not appended") for call in calls[len(outcomes) :]]
-                raise IncompleteAppendError(outcomes, failure, self._member) from failure
+                    self._sent = max(self._sent, first + len(batch))
+                # A repetition would hide a wrong order, which is not checked for repeated entries.
+                is_final = len(outcomes) > first or isinstance(failure.__cause__, VerificationError)
+                if is_final or len(batch) == len(batch_of(calls, first, 1)):
+                    outcomes += [Outcome(call.id, "unknown") for call in calls[len(outcomes) : self._sent]]
+                    outcomes += [Outcome(call.id, "not appended") for call in calls[len(outcomes) :]]
+                    raise IncompleteAppendError(outcomes, failure, self._member) from failure
+                transactions = 1
+            else:
+                if len(outcomes) == first + len(batch) and time.monotonic() - began < (deadline - began) / 4:
+                    transactions = min(2 * transactions, MAX_TRANSACTIONS)
         return outcomes
 
     def _append_batch(self, batch: Sequence[Append], outcomes: list[Outcome], deadline: float) -> None:
-        """Adds the outcomes of the entries that the node has sent, which are the first and perhaps more."""
+        """Adds the outcomes of the entries that the node answers for, which are the first and perhaps more."""
         entries = [{"id": call.id, "dataHex": call.data.hex()} for call in batch]
         params = {**self._params(batch[0]), "entries": entries}
         # A node that has just had a batch finalized is not stale.
@@ -84,13 +94,14 @@ class Appender:
             new = [result.appended for result in results if result.appended]
             before = outcomes[-1].index if outcomes else 0
             require(new == sorted(new) and all(index > (before or 0) for index in new), "claim", "the order is wrong")
+        # Unless a conflict has stopped it, a node may have sent more entries than it answers for.
+        if write.ambiguous or not any(result.conflict for result in results):
+            self._sent = max(self._sent, len(outcomes) + len(batch))
         for call, result in zip(sent, results, strict=True):
             status: Status = "appended" if result.appended else "repeated" if result.repeated else "conflict"
             outcomes.append(Outcome(call.id, status, result.appended or result.repeated or None))
         for call, result in zip(sent, results, strict=True):
             if result.conflict:
-                # An earlier attempt of this batch may still append the entries that this one has left out.
-                outcomes += (Outcome(later.id, "unknown") for later in batch[len(sent) :] if write.ambiguous)
                 raise IdConflictError(call.id, result.conflict)
 
     def _params(self, call: Append) -> dict[str, object]:
@@ -121,8 +132,10 @@ class Appender:
                     Result(repeated=index) if find(claim, "outcome") == "repeated" else Result(appended=index)
                     for claim, index in zip(claims, indexes, strict=True)
                 ]
-        made = [Call(append=call) for call in calls]
-        _, results = self._prover.prove_calls(answer, "log", made, Result, after, deadline)
+        results: list[Result] = []
+        for transaction, count in _transactions(answer, len(calls)):
+            made = [Call(append=call) for call in calls[len(results) : len(results) + count]]
+            results += self._prover.prove_calls(transaction, "log", made, Result, after, deadline)[1]
         # The transaction may be any member's, so it suffices only for the entries that are gone.
         placed = [(result.appended or result.repeated, call) for result, call in zip(results, calls, strict=True)]
         self._prove_entries([(index, call) for index, call in placed if index], height, deadline)
@@ -154,7 +167,9 @@ class Appender:
     def _prove_lowest(self, wanted: Mapping[int, Append], height: int, node: Endpoint, end: float) -> int:
         """Returns the index up to which one receipt has proven the wanted entries."""
         first = min(wanted)
-        limit = max(index for index in wanted if index < first + _BATCH_ENTRIES) - first + 1
+        # The entries of other writers may lie between those of several transactions, and are fetched with them.
+        span = MAX_PAGE if len(wanted) > TRANSACTION_ENTRIES else TRANSACTION_ENTRIES
+        limit = max(index for index in wanted if index < first + span) - first + 1
         entries = Reader(self._prover, self._log).prove(node, end, first, limit, height).entries
         require(entries, "claim", f"{self._log} has no entry {first}")
         for entry in entries:
@@ -164,10 +179,10 @@ class Appender:
         return entries[-1].index
 
 
-def _batch(calls: Sequence[Append], first: int) -> Sequence[Append]:
-    batch, size = calls[first : first + _BATCH_ENTRIES], 0
-    for count, call in enumerate(batch):
-        size += call.ByteSize()
-        if count and size > _BATCH_BYTES:
-            return batch[:count]
-    return batch
+def _transactions(answer: object, entries: int) -> list[tuple[object, int]]:
+    """What an answer says of each of its transactions, and how many of the entries that has."""
+    earlier = optional(answer, "earlier", list) or []
+    counts = [required(transaction, "count", int) for transaction in earlier]
+    if 0 in counts or sum(counts) >= entries:
+        raise malformed("earlier")
+    return [*zip(earlier, counts, strict=True), (answer, entries - sum(counts))]

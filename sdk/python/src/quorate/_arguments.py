@@ -1,6 +1,10 @@
 """Checks of the caller's arguments. Each returns the valid value, or raises `ValueError` or `TypeError`."""
 
+import os
 import re
+from typing import TypeVar
+
+T = TypeVar("T")
 
 MAX_INDEX = 2**63 - 1
 LOG_NAME = re.compile(r"(@|[A-Za-z0-9._-]{1,64}/)[A-Za-z0-9._-]{1,64}")
@@ -8,42 +12,50 @@ _KEY = re.compile(r"[A-Za-z0-9._-]{1,64}/[^\x00-\x1f\x7f-\x9f]*")
 _MAX_SECONDS = 365 * 86_400
 
 
+def of_type(what: str, value: T, *kinds: type) -> T:
+    if not isinstance(value, kinds) or (isinstance(value, bool) and bool not in kinds):
+        raise TypeError(f"{what} must be {' or '.join(kind.__name__ for kind in kinds)}, not {type(value).__name__}")
+    return value
+
+
+def path(what: str, value: T) -> T:
+    """`open` would take a number for a file descriptor."""
+    return of_type(what, value, str, os.PathLike)
+
+
 def log_name(name: str) -> str:
     # A node would complete a short name, and could so choose whose log is proven.
-    if not LOG_NAME.fullmatch(name):
+    if not LOG_NAME.fullmatch(of_type("a log's name", name, str)):
         raise ValueError(f"{name!r} is not a log's full name: write MEMBER/NAME or @NAME, with 1 to 64 of A-Za-z0-9._-")
     return name
 
 
 def member(name: str) -> str:
-    if not re.fullmatch(r"[A-Za-z0-9._-]{1,64}", name):
+    if not re.fullmatch(r"[A-Za-z0-9._-]{1,64}", of_type("member", name, str)):
         raise ValueError(f"{name!r} is not a member's name, which has 1 to 64 of A-Za-z0-9._-")
     return name
 
 
 def key(name: str) -> str:
-    if not _KEY.fullmatch(name) or len(name.encode()) > 256:
+    if not _KEY.fullmatch(of_type("key", name, str)) or len(name.encode()) > 256:
         raise ValueError(f"{name!r} is not a full key: write MEMBER/NAME in up to 256 bytes without control characters")
     return name
 
 
 def entry_id(text: str) -> str:
-    if not isinstance(text, str):
-        raise TypeError(f"id must be str, not {type(text).__name__}")
-    if not 1 <= len(text.encode()) <= 64:
+    if not 1 <= len(of_type("id", text, str).encode()) <= 64:
         raise ValueError("id must have 1 to 64 bytes of UTF-8")
     return text
 
 
 def hash_hex(what: str, text: str) -> str:
-    if not re.fullmatch(r"[0-9a-fA-F]{64}", text):
+    if not re.fullmatch(r"[0-9a-fA-F]{64}", of_type(what, text, str)):
         raise ValueError(f"{what} must have 64 hexadecimal digits")
     return text.lower()
 
 
 def content(what: str, value: bytes | str, limit: int) -> bytes:
-    if not isinstance(value, bytes | str):
-        raise TypeError(f"{what} must be bytes or str, not {type(value).__name__}")
+    of_type(what, value, bytes, str)
     encoded = value.encode() if isinstance(value, str) else value
     if len(encoded) > limit:
         raise ValueError(f"{what} must have at most {limit} bytes, not {len(encoded)}")
@@ -51,14 +63,12 @@ def content(what: str, value: bytes | str, limit: int) -> bytes:
 
 
 def integer(what: str, value: int, low: int, high: int = MAX_INDEX) -> int:
-    if type(value) is not int:
-        raise TypeError(f"{what} must be int, not {type(value).__name__}")
-    if not low <= value <= high:
+    if not low <= of_type(what, value, int) <= high:
         raise ValueError(f"{what} must be from {low} to {high}, not {value}")
     return value
 
 
 def seconds(what: str, value: float, low: float = 0.001) -> float:
-    if not low <= value <= _MAX_SECONDS:
+    if not low <= of_type(f"{what}, in seconds,", value, int, float) <= _MAX_SECONDS:
         raise ValueError(f"{what} must be from {low} to {_MAX_SECONDS} seconds, not {value}")
     return value

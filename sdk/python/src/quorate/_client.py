@@ -1,5 +1,6 @@
 """The client, which ties the nodes to a verifier."""
 
+import json
 import os
 import ssl
 from collections.abc import Iterable, Mapping
@@ -26,9 +27,11 @@ class Client:
     below one that it had proven before the call. Within these bounds, a node can choose the block.
 
     The client stays with one node until that fails, and then tries the next. The `timeout` of a call is in seconds, and
-    covers all its attempts and proofs. If no node succeeds, a call raises one of these:
+    covers all its attempts and proofs. If the whole chain is overloaded, a write waits for as long as its node says,
+    and is then repeated there. If no node succeeds, a call raises one of these:
 
     - `UnavailableError`, if the nodes are unreachable, stale or overloaded;
+    - `NoNodeError` or `ProtocolError` at once, if no node has ever answered this client and no URL leads to one;
     - `VerificationError`, if a node has sent a bad proof;
     - `ChainChangedError`, if all nodes that answer are on another chain;
     - `RpcError`, `AccessError` or `ProtocolError`, if the call was refused;
@@ -47,7 +50,7 @@ class Client:
         timeout: float = 30,
         max_age: float = 300,
     ) -> None:
-        """Creates a client, and sends nothing yet. Raises the errors of `Verifier`.
+        """Creates a client, and sends nothing yet. Raises the errors of `Verifier`, and `ValueError` for a bad proxy.
 
         Args:
             genesis: the genesis, or the path of its file.
@@ -59,16 +62,14 @@ class Client:
             timeout: the default timeout of a call, in seconds.
             max_age: how old a proven block may be, in seconds. It must cover the block interval and the clock's error.
         """
-        given = [nodes] if isinstance(nodes, str | Node) else list(nodes)
+        given = [nodes] if isinstance(nodes, str | Node) else list(_arguments.of_type("nodes", nodes, str, Iterable))
         if not given:
             raise ValueError("give the URL of at least one node")
         listed = [node if isinstance(node, Node) else Node(node, token=token, token_file=token_file) for node in given]
         _arguments.seconds("timeout", timeout)
         _arguments.seconds("max_age", max_age)
         verifier = Verifier(genesis, trusted_block)
-        # Loading the system's authorities is slow. A context without any refuses every certificate.
-        needs_tls = ca_file is not None or any(node.url.lower().startswith("https:") for node in listed)
-        tls = ssl.create_default_context(cafile=ca_file) if needs_tls else ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        tls = _tls(ca_file, listed)
         self._nodes = Nodes([Endpoint(node, verifier.genesis.chain_id, tls) for node in listed], timeout)
         self._prover = Prover(self._nodes, verifier, trusted_block, max_age)
         self.store = Store(self._prover)
@@ -87,8 +88,13 @@ class Client:
 
         Except in the first case, a call that may have taken effect ends with `OutcomeUnknownError`.
         """
-        named, deadline = params or {}, self._nodes.deadline(timeout)
-        if method in SAFE_METHODS:
+        named = {} if params is None else _arguments.of_type("params", params, Mapping)
+        try:
+            json.dumps(dict(named), allow_nan=False)
+        except (TypeError, ValueError) as error:
+            raise type(error)(f"params must be JSON, with bytes in hex: {error}") from None
+        deadline = self._nodes.deadline(timeout)
+        if _arguments.of_type("method", method, str) in SAFE_METHODS:
             return self._nodes.read(method, named, deadline)
         if method in SIGNED_METHODS:
             return Write(method, named).send(self._nodes, deadline)
@@ -103,3 +109,15 @@ class Client:
 
     def __exit__(self, *exception: object) -> None:
         self.close()
+
+
+def _tls(ca_file: str | os.PathLike[str] | None, nodes: list[Node]) -> ssl.SSLContext:
+    if ca_file is not None:
+        try:
+            return ssl.create_default_context(cafile=_arguments.path("ca_file", ca_file))
+        except OSError as error:
+            error.strerror = f"cannot read certificates in PEM from the ca_file {os.fspath(ca_file)}: {error.strerror}"
+            raise
+    # Loading the system's authorities is slow. A context without any refuses every certificate.
+    needs_tls = any(node.url.lower().startswith("https:") for node in nodes)
+    return ssl.create_default_context() if needs_tls else ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)

@@ -1,6 +1,5 @@
 """JSON-RPC over HTTP with one node."""
 
-import ipaddress
 import json
 import os
 import queue
@@ -15,10 +14,13 @@ from typing import Any
 
 import httpx
 
+from quorate import _arguments
 from quorate._answers import find, optional, require_chain, required
+from quorate._connections import Connections
 from quorate._errors import AccessError, ProtocolError, QuorateError, RpcError, TermsChangedError, ValueMismatchError
 from quorate._form import MAX_RECEIPT_BYTES
 from quorate._process import PerProcess
+from quorate._proxy import proxy_for
 
 MAX_RESPONSE_BYTES = 2 * MAX_RECEIPT_BYTES + 65_536  # the longest receipt, in hex
 # Parsing takes up to 200 bytes for each value, however short its text is.
@@ -27,6 +29,7 @@ _TOKEN = re.compile(r"[!-~]{1,4096}")
 _HEADERS = {"Content-Type": "application/json", "Accept-Encoding": "identity"}
 _TYPED_ERRORS = {"VALUE_MISMATCH": ValueMismatchError, "TERMS_CHANGED": TermsChangedError}
 _BEFORE_SENDING = (httpx.ConnectError, httpx.ConnectTimeout, httpx.ProxyError)
+_REFUSALS = {401: "check the token", 403: "check the node's --rpc-hosts", 407: "check the proxy's user and password"}
 
 # Each request has its own thread, which keeps the request's `end` here.
 _request = threading.local()
@@ -46,15 +49,21 @@ class Node:
 
     def __post_init__(self) -> None:
         try:
-            url = httpx.URL(self.url)
-        except httpx.InvalidURL:
-            url = httpx.URL()
+            url = httpx.URL(_arguments.of_type("a node's URL", self.url, str))
+            has_address = bool(url.host) and (url.port is None or 1 <= url.port <= 65_535)
+        except (httpx.InvalidURL, UnicodeError):
+            url, has_address = httpx.URL(), False
         # The message omits the URL, which may contain a secret.
-        if url.scheme not in ("http", "https") or not url.host or url.userinfo or url.query or url.fragment:
-            raise ValueError("a node's URL must be like https://HOST:PORT, without a user name, password or query")
+        if url.scheme not in ("http", "https") or not has_address or url.userinfo or re.search(r"[?#\s]", self.url):
+            raise ValueError(
+                "a node's URL must be like http://HOST:PORT or https://HOST:PORT, with a port from 1 to 65535, "
+                "and without a user name, password or query"
+            )
+        if self.token_file is not None:
+            _arguments.path("token_file", self.token_file)
         if self.token is not None and self.token_file is not None:
             raise ValueError("give either token or token_file, not both")
-        if self.token is not None and not _TOKEN.fullmatch(self.token):
+        if self.token is not None and not _TOKEN.fullmatch(_arguments.of_type("token", self.token, str)):
             raise ValueError("a token must be printable ASCII without spaces or a line break")
 
 
@@ -66,6 +75,18 @@ class NoAnswerError(QuorateError):
         self.sent = sent
 
 
+class NotANodeError(NoAnswerError):
+    """Something has shown that no node is at the URL. `status` is that of HTTP, if a web server has answered."""
+
+    def __init__(self, reason: str, sent: bool, status: int | None = None) -> None:
+        super().__init__(reason, sent)
+        self.status = status
+
+
+class TooLargeError(ProtocolError):
+    """A proxy has refused the request for its size."""
+
+
 class Endpoint:
     """Thread-safe. Each `end` is a time of `time.monotonic`."""
 
@@ -75,12 +96,10 @@ class Endpoint:
         self._chain_id = chain_id
         self._member: str | None = None
         self._waiting: PerProcess[set[queue.SimpleQueue[_Outcome]]] = PerProcess(set)
-        # rpc-access.md, Outgoing proxy: loopback addresses are always reached directly.
-        may_use_proxy = not _is_loopback(httpx.URL(node.url).host)
-        limits = httpx.Limits(max_connections=None, max_keepalive_connections=20)
-        self._http = PerProcess(
-            lambda: httpx.Client(verify=tls, trust_env=may_use_proxy, follow_redirects=False, limits=limits)
-        )
+        proxy = proxy_for(httpx.URL(node.url))
+        self._connections = PerProcess(lambda: Connections(tls, proxy))
+        self.name = f"{node.url} through the proxy {proxy.url.netloc.decode()}" if proxy else node.url
+        self.has_answered = False
 
     def member(self, end: float) -> str | None:
         """The member whose keys the node holds, by the node's own word."""
@@ -90,21 +109,23 @@ class Endpoint:
     def call(self, method: str, params: Mapping[str, object], end: float, *, lean: bool = False) -> Any:
         request_id = secrets.token_hex(8)
         envelope = {"jsonrpc": "2.0", "id": request_id, "method": method, "params": dict(params)}
-        request = json.dumps(envelope, allow_nan=False)
+        request = json.dumps(envelope, allow_nan=False, separators=(",", ":"))
         token = self._token()
         outcome = self._exchange(request.encode(), token, end, lean)
-        if isinstance(outcome, QuorateError):
-            raise outcome
         if isinstance(outcome, Exception):
+            # What has cut one connection has probably cut all, and each would cost a call its time.
+            self._connections.get().renew()
+            if isinstance(outcome, QuorateError):
+                raise outcome
             reason = _printable(str(outcome) or type(outcome).__name__, token)
             sent = not isinstance(outcome, _BEFORE_SENDING)
             if not sent and "CERTIFICATE_VERIFY_FAILED" in reason:
                 raise AccessError(f"the certificate of {self.url} is not trusted: check the URL and ca_file ({reason})")
-            raise NoAnswerError(reason, sent)
+            raise (NoAnswerError if isinstance(outcome, httpx.TimeoutException) else NotANodeError)(reason, sent)
         return self._result(*outcome, request_id, token)
 
     def close(self) -> None:
-        self._http.get().close()
+        self._connections.get().pool.http.close()
         for waiting in self._waiting.get().copy():
             waiting.put(NoAnswerError("the client was closed", sent=True))
 
@@ -146,8 +167,9 @@ class Endpoint:
         url = f"{self.url}?timeoutMillis={int(1000 * seconds)}&chainId={self._chain_id}{'&lean=true' if lean else ''}"
         body = bytearray()
         _request.end = end
+        pool = self._connections.get().pool
         try:
-            with self._http.get().stream(
+            with pool.http.stream(
                 "POST", url, content=request, headers=headers, timeout=timeout, extensions={"trace": _bound_reads}
             ) as response:
                 for chunk in response.iter_raw():
@@ -165,22 +187,29 @@ class Endpoint:
             response = json.loads(body)
         except (ValueError, RecursionError):
             response = None
-        if status in (401, 403):
-            remedy = "check the token" if status == 401 else "check the node's --rpc-hosts"
-            raise AccessError(f"{self.url} refused the request with HTTP {status}: {remedy}")
+        if remedy := _REFUSALS.get(status):
+            raise AccessError(f"{self.name} refused the request with HTTP {status}: {remedy}")
+        error = find(response, "error")
+        is_error = type(find(error, "code")) is int
+        if not is_error and not (status == 200 and isinstance(response, dict) and "result" in response):
+            raise self._without_answer(status)
+        self.has_answered = True
         # A node that refuses a request without reading it names no id.
         if find(response, "id") not in (None, request_id):
             raise ProtocolError(f"{self.url} sent the answer to another request: check any proxy in front of the node")
         require_chain(response, self._chain_id)
-        if isinstance(error := find(response, "error"), dict) and type(error.get("code")) is int:
+        if is_error:
             data = optional(error, "data", dict) or {}
             kind = _TYPED_ERRORS.get(str(data.get("code")), RpcError)
             raise kind(error["code"], _printable(required(error, "message", str), token), data)
-        if status == 200 and isinstance(response, dict) and "result" in response:
-            return response["result"]
-        if status >= 500 or status in (408, 429):
-            raise NoAnswerError(f"HTTP {status}", sent=True)
-        raise ProtocolError(f"{self.url} answered with HTTP {status} and no JSON-RPC response: check the URL")
+        return response["result"]
+
+    def _without_answer(self, status: int) -> QuorateError:
+        if status == 413:
+            return TooLargeError(f"{self.name} refused the request with HTTP 413: let its proxy accept 1 MiB")
+        if status in (408, 429) or (status >= 500 and status != 501):
+            return NoAnswerError(f"HTTP {status}", sent=True)
+        return NotANodeError(f"HTTP {status} without a JSON-RPC response", status < 300, status)
 
 
 def _bound_reads(event: str, details: Mapping[str, Any]) -> None:
@@ -201,10 +230,3 @@ def _printable(text: str, token: str | None) -> str:
     """A node's text goes into errors and logs, so it must neither repeat the token nor control a terminal."""
     redacted = text.replace(token, "[token]") if token else text
     return "".join(character if character.isprintable() else " " for character in redacted[:1000])
-
-
-def _is_loopback(host: str) -> bool:
-    try:
-        return ipaddress.ip_address(host).is_loopback
-    except ValueError:
-        return host == "localhost"

@@ -7,7 +7,16 @@ from quorate._outcomes import Outcome
 
 
 class QuorateError(Exception):
-    """The base of all errors of this package. They can be pickled, and so pass between processes."""
+    """The base of all errors of this package. They can be pickled, and so pass between processes.
+
+    `node` is the URL of the node that has failed, if the error is that of one node.
+    """
+
+    node: str | None = None
+
+    def __str__(self) -> str:
+        text = super().__str__()
+        return text if self.node is None or self.node in text else f"{text} (at {self.node})"
 
     def __reduce__(self) -> tuple[Any, ...]:
         # The default would call the constructor with the message, which most subclasses do not take.
@@ -87,6 +96,13 @@ class UnavailableError(QuorateError):
     """No node could serve the call before its deadline. A write has had no effect, so it is safe to retry any call."""
 
 
+class NoNodeError(UnavailableError):
+    """No node has ever answered this client, and no URL leads to one, so the call has ended at once.
+
+    Each refuses the connection, has an unknown host, or leads to another protocol. Retry to wait for a node's start.
+    """
+
+
 class OutcomeUnknownError(QuorateError):
     """A write may have taken effect, or still may. `cause` is the failure, which can be a `VerificationError`.
 
@@ -123,7 +139,7 @@ class AccessError(QuorateError):
 
 
 class ProtocolError(QuorateError):
-    """The response is a redirect, is too long, or is not what a node answers."""
+    """The response is too long or is not what a node answers, or no node has ever answered and a web server has."""
 
 
 class ClosedError(QuorateError):

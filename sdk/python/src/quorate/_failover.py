@@ -7,12 +7,13 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any, TypeVar
 
 from quorate import _arguments
-from quorate._endpoint import Endpoint, NoAnswerError
+from quorate._endpoint import Endpoint, NoAnswerError, NotANodeError
 from quorate._errors import (
     AccessError,
     BehindPositionError,
     ChainChangedError,
     ClosedError,
+    NoNodeError,
     OutcomeUnknownError,
     ProtocolError,
     QuorateError,
@@ -42,6 +43,14 @@ class StopError(Exception):
         self.failure = failure
 
 
+class BacklogError(Exception):
+    """Has the same node asked again after a time."""
+
+    def __init__(self, failure: QuorateError, seconds: float) -> None:
+        self.failure = failure
+        self.seconds = seconds
+
+
 _NODE_FAILURES = (*_VERDICTS, NoAnswerError, UnsuitableNodeError)
 
 
@@ -62,7 +71,8 @@ class Nodes:
         """Makes attempts in rounds, each with its node and the time by which it must end.
 
         An attempt gets half of the time that is left if another node may still answer, and otherwise all of it. Busy
-        nodes are asked again until the deadline. So are unreachable ones, unless another has given a verdict.
+        nodes are asked again until the deadline. So are unreachable ones, unless another has given a verdict, or no
+        node has ever answered and all URLs appear to be wrong.
         """
         failures: dict[Endpoint, QuorateError] = {}
         nodes = self._order
@@ -70,20 +80,22 @@ class Nodes:
         while True:
             for node in nodes:
                 self.pause(0)
-                left = deadline - time.monotonic()
-                if left <= 0:
+                if time.monotonic() >= deadline:
                     raise _verdict(failures)
                 has_other = node is not nodes[-1] or any(is_busy(failures[other]) for other in nodes[:-1])
                 try:
-                    return attempt(node, deadline - left / 2 if has_other else deadline)
+                    return self._ask(node, deadline, has_other, attempt)
                 except StopError as stop:
+                    stop.failure.node = node.url
                     raise stop.failure from None
                 except _NODE_FAILURES as failure:
+                    failure.node = node.url
                     # An attempt that the deadline has cut short says less than the one before it.
                     if node not in failures or time.monotonic() < deadline:
                         failures[node] = failure
                     self._avoid(node, failure)
             self.pause(0)
+            self._raise_if_no_node(failures)
             nodes = tuple(node for node in nodes if is_temporary(failures[node]))
             if not nodes or (_verdicts(failures) and not any(map(is_busy, failures.values()))):
                 raise _verdict(failures)
@@ -99,8 +111,10 @@ class Nodes:
         try:
             return self._first.call(method, params, deadline)
         except _NODE_FAILURES as failure:
+            failure.node = self._first.url
             if may_have_run(failure):
                 raise OutcomeUnknownError(method, failure) from failure
+            self._raise_if_no_node({self._first: failure})
             raise _verdict({self._first: failure}) from None
 
     def poll(self, method: str, params: Mapping[str, object], seconds: float) -> None:
@@ -121,11 +135,35 @@ class Nodes:
         for node in self._order:
             node.close()
 
+    def _ask(self, node: Endpoint, deadline: float, has_other: bool, attempt: Callable[[Endpoint, float], T]) -> T:
+        while True:
+            try:
+                return attempt(node, (time.monotonic() + deadline) / 2 if has_other else deadline)
+            except BacklogError as full:
+                if time.monotonic() + full.seconds >= deadline:
+                    advice = f"the chain is overloaded, so retry in {full.seconds:.1f} s: {full.failure}"
+                    raise StopError(UnavailableError(advice)) from None
+                self.pause(full.seconds)
+
+    def _raise_if_no_node(self, failures: Mapping[Endpoint, QuorateError]) -> None:
+        """Once a node has answered, the same failures are an outage."""
+        strangers = [failure for failure in failures.values() if isinstance(failure, NotANodeError)]
+        if len(strangers) == len(failures) and not any(node.has_answered for node in self._order):
+            kind = ProtocolError if any(stranger.status for stranger in strangers) else NoNodeError
+            raise kind(
+                f"found no Quorate node: {'; '.join(_reports(failures))}. Check that the node runs, and that the URL "
+                "has its host, its RPC port (9944 by default) and the right one of http and https"
+            ) from None
+
     def _avoid(self, node: Endpoint, failure: QuorateError) -> None:
         is_suspect = isinstance(failure, VerificationError | ChainChangedError) and len(self._order) > 1
-        logger.log(logging.WARNING if is_suspect else logging.DEBUG, "skipping %s: %s", node.url, failure)
+        logger.log(logging.WARNING if is_suspect else logging.DEBUG, "skipping %s: %s", node.url, failure.args[0])
         # The order is only a preference, so it does not matter which of two concurrent changes wins.
         self._order = (*(other for other in self._order if other is not node), node)
+
+
+def _reports(failures: Mapping[Endpoint, QuorateError]) -> list[str]:
+    return [f"{node.name}: {failure.args[0]}" for node, failure in failures.items()]
 
 
 def _verdicts(failures: Mapping[Endpoint, QuorateError]) -> list[QuorateError]:
@@ -134,7 +172,7 @@ def _verdicts(failures: Mapping[Endpoint, QuorateError]) -> list[QuorateError]:
 
 def _verdict(failures: Mapping[Endpoint, QuorateError]) -> QuorateError:
     verdicts = _verdicts(failures)
-    reports = [f"{node.url}: {failure}" for node, failure in failures.items()]
+    reports = _reports(failures)
     # A busy node may yet contradict the others.
     if verdicts and (isinstance(verdicts[0], BehindPositionError) or not any(map(is_busy, failures.values()))):
         verdicts[0].add_note("\n".join(reports))

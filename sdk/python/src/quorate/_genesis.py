@@ -11,6 +11,7 @@ from typing import Any
 from google.protobuf import json_format
 from google.protobuf.message import DecodeError
 
+from quorate import _arguments
 from quorate._encoding import sha256
 from quorate._settings import canonical_settings
 
@@ -36,12 +37,13 @@ class Genesis:
     @classmethod
     def load(cls, path: str | os.PathLike[str]) -> "Genesis":
         """Reads a file. Raises `OSError`, or `ValueError` if it is invalid."""
-        with open(path, "rb") as file:
+        with open(_arguments.path("the genesis file's path", path), "rb") as file:
             return cls.parse(file.read(_MAX_BYTES + 1))
 
     @classmethod
     def parse(cls, content: bytes | str) -> "Genesis":
         """Reads the content of a file. Raises `ValueError` if it is invalid."""
+        _arguments.of_type("the content of a genesis file", content, bytes, str)
         try:
             if len(content) > _MAX_BYTES:
                 raise ValueError("it has more than 8 MiB")

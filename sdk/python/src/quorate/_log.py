@@ -15,7 +15,7 @@ from quorate._outcomes import Appended, Outcome
 from quorate._position import Position
 from quorate._proto import log_v2_pb2
 from quorate._prover import Prover
-from quorate._reader import PAGE, Reader
+from quorate._reader import MAX_PAGE, Reader
 
 
 @dataclass(frozen=True)
@@ -91,20 +91,21 @@ class Log:
     ) -> list[Outcome]:
         """Appends pairs of an id and data in their order, and returns an outcome for each. It needs a node of 0.6.0.
 
-        All entries are checked before any is sent. They then travel in batches of up to 256, each of which is repeated
-        and proven like one `append`, within its own `timeout`. Entries of other writers may come between two batches.
+        All entries are checked before any is sent. They then travel in batches, which grow from 256 to 4,096 entries
+        while the node answers quickly. Each is repeated and proven like one `append`, within its own `timeout`. A
+        larger batch that fails is repeated at the first size. Other writers may come between two transactions.
 
         No entry gets into the log without all before it. The exception is a conflict with an append of the same member
-        that the node does not know yet: it does not stop the rest of its batch. The order is checked only for entries
-        with the status `appended`. An earlier call may have appended a `repeated` one in any order, and so may a lying
-        node of the member: compare the indexes, which are proven, if that matters.
+        that the node does not know yet: it does not stop the rest of its transaction. The order is checked only for
+        entries with the status `appended`. An earlier call may have appended a `repeated` one in any order, and so may
+        a lying node of the member: compare the indexes, which are proven, if that matters.
 
         Raises:
             IncompleteAppendError: not all entries are known to be in the log. It has the outcomes, and the cause.
         """
         calls: list[log_v2_pb2.Append] = []
         ids: set[str] = set()
-        for pair in entries:
+        for pair in _arguments.of_type("entries", entries, Iterable):
             try:
                 if not isinstance(pair, tuple | list) or len(pair) != 2:
                     raise TypeError("it must be a pair of an id and data")
@@ -143,7 +144,7 @@ class Log:
         *,
         after: Position | str | None = None,
         last: int | None = None,
-        limit: int = PAGE,
+        limit: int = 1000,
         wait: float = 0,
         timeout: float | None = None,
     ) -> LogRange:
@@ -158,7 +159,7 @@ class Log:
             BehindPositionError: the log ends before the position at all nodes that answer.
             TrimmedError: the entry after the position was deleted.
         """
-        position, limit = self._start(after, last), _arguments.integer("limit", limit, 1, 8192)
+        position, limit = self._start(after, last), _arguments.integer("limit", limit, 1, MAX_PAGE)
         until = time.monotonic() + _arguments.seconds("wait", wait, 0)
         page = self._reader.page(position, last, limit, self._nodes.deadline(timeout))
         if page.entries or time.monotonic() >= until:
@@ -171,7 +172,7 @@ class Log:
         It begins like `read`, so `last=0` follows from now. With `last`, this call itself finds the start, and
         fails like `read`. While the nodes are unavailable or behind the position, the iterator warns through the logger
         `quorate`, and keeps trying, with smaller pages in case the link is too slow. It raises all other errors of
-        `read`: resume after the last entry's `position`.
+        `read`, and `NoNodeError`: resume after the last entry's `position`.
         """
         position = self._start(after, last)
         if last is None:
@@ -206,6 +207,7 @@ class Log:
             return None
         if last is not None:
             raise ValueError("give either after or last, not both")
+        _arguments.of_type("after", after, Position, str, int)
         position = after if isinstance(after, Position) else Position.parse(str(after))
         _arguments.integer("the position's index", position.index, 0, _arguments.MAX_INDEX - 1)
         chain_id = self._prover.verifier.genesis.chain_id

@@ -31,7 +31,7 @@ class Position:
     @classmethod
     def parse(cls, text: str) -> "Position":
         """Reads `CHAIN:INDEX:HASH`, `INDEX:HASH` or `INDEX`, and raises `ValueError` for any other text."""
-        match = _TEXT.fullmatch(text)
+        match = _TEXT.fullmatch(_arguments.of_type("a position's text", text, str))
         if not match:
             raise ValueError(f"{text!r} is not a position: write CHAIN:INDEX:HASH, INDEX:HASH or INDEX")
         return cls(int(match[2]), match[3], match[1])

@@ -12,6 +12,7 @@ from quorate._errors import (
     BehindPositionError,
     ClosedError,
     HistoryChangedError,
+    NoNodeError,
     RpcError,
     TrimmedError,
     UnavailableError,
@@ -23,7 +24,7 @@ from quorate._position import Position
 from quorate._proto import log_pb2
 from quorate._prover import Prover
 
-PAGE = 1000
+MAX_PAGE = 8192
 _BEYOND_THE_END = 2**62
 
 # A node can withhold the end of a wait, so the end of the log is proven again after this long.
@@ -58,7 +59,7 @@ class Reader:
         """Yields the entries after a position or, without one, those from the index `first` on that are not deleted."""
         reported: type[Exception] | None = None
         page: LogRange | None = None
-        limit = PAGE
+        limit = MAX_PAGE
         try:
             while True:
                 if page:
@@ -76,8 +77,10 @@ class Reader:
                     else:
                         page = self._nodes.run(deadline, partial(self._kept, first=first, limit=limit))
                     if time.monotonic() - began < self._nodes.timeout / 4:
-                        limit = min(2 * limit, PAGE)
+                        limit = min(2 * limit, MAX_PAGE)
                     reported = None
+                except NoNodeError:
+                    raise
                 except (UnavailableError, BehindPositionError) as failure:
                     if isinstance(failure, UnavailableError):
                         limit = max(1, limit // 8)

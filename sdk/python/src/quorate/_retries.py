@@ -1,6 +1,6 @@
 """What a failure says about a retry (rpc.md, Retries; errors.md)."""
 
-from quorate._endpoint import NoAnswerError
+from quorate._endpoint import NoAnswerError, TooLargeError
 from quorate._errors import AccessError, ChainChangedError, QuorateError, RpcError
 
 _LOG_READS = {"log.agreement", "log.find", "log.get", "log.list", "log.read"}
@@ -30,6 +30,14 @@ def is_busy(failure: QuorateError) -> bool:
     )
 
 
+def backlog_seconds(failure: QuorateError) -> float | None:
+    """How long to wait if the whole chain is overloaded, in which case every node would refuse the write."""
+    if not isinstance(failure, RpcError) or failure.reason != "MEMPOOL_FULL":
+        return None
+    millis = failure.data.get("retryAfterMillis")
+    return min(millis, 2**31) / 1000 if type(millis) is int and millis > 0 else None
+
+
 def is_temporary(failure: QuorateError) -> bool:
     return isinstance(failure, NoAnswerError) or is_busy(failure)
 
@@ -46,4 +54,4 @@ def may_have_run(failure: QuorateError) -> bool:
         if failure.code == _OVERLOADED or failure.data.get("lagging") is True:
             return "txId" in failure.data or "txIds" in failure.data
         return failure.code in _TEMPORARY
-    return not isinstance(failure, AccessError | ChainChangedError)
+    return not isinstance(failure, AccessError | ChainChangedError | TooLargeError)

@@ -46,7 +46,7 @@ class Store:
         """Sets the value of a key. Raises `ValueMismatchError` if the one condition that you may give does not hold."""
         put = kv_pb2.Put(key=_arguments.key(key), value=_arguments.content("value", value, _MAX_VALUE_BYTES))
         params: dict[str, object] = {"key": key, "valueHex": put.value.hex()}
-        if if_absent and if_value is not None:
+        if _arguments.of_type("if_absent", if_absent, bool) and if_value is not None:
             raise ValueError("give either if_absent or if_value, not both")
         if if_absent:
             params["ifAbsent"] = put.if_absent = True

@@ -1,5 +1,6 @@
 """Offline verification of receipts (receipts.md)."""
 
+import io
 import os
 from collections.abc import Callable
 from dataclasses import replace
@@ -33,6 +34,8 @@ class Verifier:
         `UnsupportedSchemeError` for a chain that uses Falcon, and the errors of `Genesis.load`.
         """
         self.genesis = genesis if isinstance(genesis, Genesis) else Genesis.load(genesis)
+        if trusted_block is not None:
+            _arguments.of_type("trusted_block", trusted_block, str)
         self._finality = Finality(self.genesis, trusted_block)
 
     def verify(self, receipt: bytes) -> Claim:
@@ -65,8 +68,10 @@ class Verifier:
 
         `each` gets every entry as soon as that is proven. Only the return of this call says that none is missing.
         """
-        if not hasattr(file, "read"):
+        if not hasattr(file, "read") or isinstance(file, io.TextIOBase):
             raise TypeError(f'the file must be open, as by open(path, "rb"), and not be a {type(file).__name__}')
+        if each is not None and not callable(each):
+            raise TypeError(f"each must be a function, not {type(each).__name__}")
         return prove_export(file, _arguments.log_name(log), self.verify, each)
 
     def verify_key(self, receipt: bytes, key: str) -> KeyState:
@@ -104,6 +109,7 @@ class Verifier:
 
     def verify_unexecuted(self, receipt: bytes, transaction_id: str, expiry_millis: int) -> Unexecuted:
         """Demands that this transaction never executed. Pass the expiry that was signed, and not a node's word."""
+        _arguments.integer("expiry_millis", expiry_millis, 0)
         wanted = (_arguments.hash_hex("a transaction's id", transaction_id), expiry_millis)
         claim = self._verify_as(Unexecuted, receipt, "a transaction that never executed")
         require((claim.id, claim.expiry_millis) == wanted, "claim", "it is about another transaction or expiry")

@@ -6,8 +6,8 @@ from typing import Any
 
 from quorate._endpoint import Endpoint
 from quorate._errors import OutcomeUnknownError, QuorateError
-from quorate._failover import Nodes, StopError, UnsuitableNodeError
-from quorate._retries import is_about_the_write, may_have_run
+from quorate._failover import BacklogError, Nodes, StopError, UnsuitableNodeError
+from quorate._retries import backlog_seconds, is_about_the_write, may_have_run
 
 # A short read that a stale node refuses, and whose answer names the chain. Such a node would accept a write, and never
 # finalize it.
@@ -71,6 +71,8 @@ class Write:
         except QuorateError as failure:
             if may_have_run(failure):
                 self.ambiguous, self.member = failure, member
+            elif seconds := backlog_seconds(failure):
+                raise BacklogError(failure, seconds) from None
             if is_about_the_write(failure) or (self.ambiguous and not member):
                 raise StopError(failure) from None
             raise

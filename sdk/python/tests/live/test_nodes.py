@@ -197,6 +197,15 @@ def test_many_entries_are_appended_in_order_and_found_by_id(alice: quorate.Clien
     assert log.find("b", member="alice") is None
 
 
+def test_a_conflict_in_a_later_transaction_of_a_batch_is_proven(alice: quorate.Client) -> None:
+    log = alice.log(fresh_name())
+    log.append("other", id="700")
+    with pytest.raises(quorate.IncompleteAppendError) as raised:
+        log.append_all((str(number), "") for number in range(768))
+    assert isinstance(raised.value.cause, quorate.IdConflictError)
+    assert [outcome.status for outcome in raised.value.outcomes[699:702]] == ["appended", "conflict", "not appended"]
+
+
 def test_a_mistake_in_a_name_is_noticed(alice: quorate.Client) -> None:
     with pytest.raises(quorate.RpcError, match="did you mean alice"):
         alice.log("alise/orders").read()

@@ -1,13 +1,15 @@
 """Genesis files, positions and arguments."""
 
 from collections.abc import Callable
+from datetime import timedelta
+from io import BytesIO, StringIO
 from typing import Any
 
 import pytest
 from google.protobuf import descriptor_pb2, struct_pb2
 
 from fake_chain import LOG, Chain, Clients, genesis_text
-from quorate import Client, Genesis, Node, Position
+from quorate import Client, Genesis, Node, Position, Verifier
 from quorate._proto.chain_pb2 import Schema
 from quorate._settings import canonical_settings
 from servers import Serve
@@ -57,18 +59,42 @@ def test_the_maps_of_settings_are_sorted_by_utf16_code_units() -> None:
     assert encoded == b"".join(entry.SerializeToString() for entry in entries)
 
 
-NOT_BYTES: Any = 7
+NUMBER: Any = 7
+TEXT: Any = "no"
+DURATION: Any = timedelta(seconds=1)
+TEXT_FILE: Any = StringIO()
+VERIFIER = Verifier(Chain().genesis)
 BAD_CALLS: dict[str, Callable[[Client], object]] = {
     "not a log's full name": lambda client: client.log("orders"),
     "not a full key": lambda client: client.store.get("colour"),
     "data must have at most 61440 bytes": lambda client: client.log(LOG).append(bytes(61_441)),
-    "data must be bytes or str": lambda client: client.log(LOG).append(NOT_BYTES),
+    "data must be bytes or str": lambda client: client.log(LOG).append(NUMBER),
     "id must have 1 to 64 bytes": lambda client: client.log(LOG).append("a", id=""),
     "if_index must be from 1": lambda client: client.log(LOG).append("a", if_index=0),
     "timeout must be from": lambda client: client.log(LOG).append("a", timeout=float("nan")),
     "limit must be from 1 to 8192": lambda client: client.log(LOG).read(limit=0),
     "either after or last": lambda client: client.log(LOG).follow(after="1", last=1),
     "either if_absent or if_value": lambda client: client.store.put("a/b", "c", if_absent=True, if_value=""),
+    "a log's name must be str": lambda client: client.log(NUMBER),
+    "key must be str": lambda client: client.store.delete(NUMBER),
+    "not a member's name": lambda client: client.log(LOG).append("a", member="alice/orders"),
+    "if_exists must be bool": lambda client: client.log(LOG).append("a", if_exists=TEXT),
+    "if_absent must be bool": lambda client: client.store.put("a/b", "c", if_absent=TEXT),
+    "entries must be Iterable": lambda client: client.log(LOG).append_all(NUMBER),
+    "timeout, in seconds, must be": lambda client: client.log(LOG).terms(timeout=DURATION),
+    "after must be Position": lambda client: client.log(LOG).follow(after=DURATION),
+    "method must be str": lambda client: client.call(NUMBER),
+    "params must be Mapping": lambda client: client.call("log.trim", TEXT),
+    "params must be JSON": lambda client: client.call("log.trim", {"log": b""}),
+    "expiry_millis must be int": lambda _: VERIFIER.verify_unexecuted(b"", A, TEXT),
+    "the file must be open": lambda _: VERIFIER.verify_export(TEXT_FILE, LOG),
+    "each must be a function": lambda _: VERIFIER.verify_export(BytesIO(), LOG, TEXT),
+    "path must be str or PathLike": lambda _: Verifier(NUMBER),
+    "trusted_block must be str": lambda _: Verifier(Chain().genesis, NUMBER),
+    "nodes must be str or Iterable": lambda _: Client(Chain().genesis, NUMBER),
+    "token_file must be str": lambda _: Node("https://example.org", token_file=NUMBER),
+    "must be like http://": lambda _: Node("example.org:9944"),
+    "a port from 1 to 65535": lambda _: Node("https://example.org:99440"),
     "without a user name": lambda _: Node("https://ann:secret@example.org"),
     "printable ASCII": lambda _: Node("https://example.org", token="secret\n"),
     "not a trusted block": lambda _: Client(Chain().genesis, "https://example.org", trusted_block="7"),

@@ -7,7 +7,7 @@ import pytest
 
 import quorate
 from fake_chain import LOG, NOT_FOUND, STALE, Chain, Clients, except_for
-from servers import Json, Raw, Serve, error, unreachable
+from servers import Json, Serve, error, http, unreachable
 
 
 def data(entries: Iterable[quorate.Entry], count: int | None = None) -> str:
@@ -152,8 +152,14 @@ def test_a_node_cannot_hide_entries_by_saying_that_they_were_deleted(serve: Serv
 
 def test_a_follower_asks_for_smaller_pages_until_one_arrives(serve: Serve, connect: Clients) -> None:
     honest = Chain(*"a" * 200).node()
-    node = serve(lambda method, params: honest(method, params) if params["limit"] <= 125 else Raw())
+    node = serve(lambda method, params: honest(method, params) if params["limit"] <= 1024 else http(504))
     assert data(connect(node, timeout=0.3).log(LOG).follow(), 200) == "a" * 200
+
+
+def test_a_follower_that_is_behind_takes_one_request_for_each_full_receipt(serve: Serve, connect: Clients) -> None:
+    node = serve(Chain(*"a" * 8200).node())
+    assert len(data(connect(node).log(LOG).follow(), 8200)) == 8200
+    assert node.methods == ["chain.receipt"] * 2
 
 
 def test_an_entry_is_found_by_its_member_and_id(serve: Serve, connect: Clients) -> None:

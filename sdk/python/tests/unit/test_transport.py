@@ -2,6 +2,7 @@
 
 import ipaddress
 import itertools
+import socket
 import ssl
 import threading
 import traceback
@@ -73,6 +74,65 @@ def test_the_deadline_ends_a_response_that_never_stops_arriving(serve: Serve, co
     with pytest.raises(quorate.UnavailableError, match="no answer within"):
         connect(serve(lambda *_: Raw(interim()))).log(LOG).read(timeout=0.5)
     assert disconnected.wait(30)
+
+
+def test_dead_connections_cost_one_call(silent: Answer, serve: Serve, connect: Clients) -> None:
+    honest, together, old = Chain("a").node(), threading.Barrier(4, timeout=30), set[threading.Thread]()
+
+    def answer(method: str, params: Json) -> Json | Raw:
+        if threading.current_thread() in old:  # the server has a thread for each connection
+            return silent(method, params)
+        if len(old) < together.parties:
+            old.add(threading.current_thread())
+            together.wait()
+        return honest(method, params)
+
+    log = connect(serve(answer)).log(LOG)
+    with ThreadPoolExecutor(together.parties) as pool:
+        list(pool.map(lambda _: log.read(), range(together.parties)))
+    with pytest.raises(quorate.UnavailableError):
+        log.read(timeout=0.1)
+    assert log.read().newest == 1
+
+
+@pytest.mark.parametrize(
+    "mistake", ["nothing listens", "unknown host", "https", "http", "hangs up", "another protocol", "404", "200", "501"]
+)
+def test_a_url_that_leads_to_no_node_fails_at_once(
+    mistake: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, serve: Serve, connect: Clients
+) -> None:
+    def unknown(*_: object) -> None:
+        raise socket.gaierror(socket.EAI_NONAME, "unknown host")
+
+    if mistake == "unknown host":
+        monkeypatch.setattr(socket, "getaddrinfo", unknown)
+    answer = http(int(mistake)) if mistake.isdigit() else Raw([b"SSH-2.0\r\n\r\n"] * (mistake == "another protocol"))
+    tls = private_authority(tmp_path / "ca.pem", "127.0.0.1") if mistake == "http" else None
+    server = serve(lambda *_: answer, tls)
+    if mistake == "https":
+        # The standard server would wait for the end of a line, which a handshake need not have.
+        monkeypatch.setattr(server, "finish_request", lambda peer, _: peer.send(b"HTTP/1.1 400 Bad Request\r\n\r\n"))
+    url = unreachable() if mistake == "nothing listens" else server.url.replace("https", "http")
+    url = url.replace("http", "https") if mistake == "https" else url
+    log = connect(url, unreachable(), timeout=3600).log(LOG)
+    for call in (log.read, lambda: log.append("a"), lambda: next(log.follow())):
+        with pytest.raises(
+            quorate.ProtocolError if mistake.isdigit() else quorate.NoNodeError, match=f"{url}.*RPC port"
+        ):
+            call()
+
+
+def test_the_same_failures_are_an_outage_once_a_node_has_answered(serve: Serve, connect: Clients) -> None:
+    honest, answers = Chain("a").node(), [None, Raw(), http(404), http(200), None]
+    log = connect(serve(lambda *call: answers.pop(0) or honest(*call))).log(LOG)
+    assert log.read().newest == log.read().newest == 1
+
+
+def test_a_bad_ca_file_is_named(tmp_path: Path, connect: Clients) -> None:
+    (tmp_path / "empty").touch()
+    for name in ("missing", "empty"):
+        with pytest.raises(OSError, match=f"ca_file .*{name}"):
+            connect(unreachable(), ca_file=tmp_path / name)
 
 
 def test_a_response_is_bounded(serve: Serve, connect: Clients) -> None:

@@ -117,10 +117,30 @@ def test_a_write_that_reaches_no_node_is_known_to_have_had_no_effect(connect: Cl
         connect(unreachable()).log(LOG).append("a", timeout=0.1)
 
 
+@pytest.mark.parametrize("method", ["log.append", "kv.put"])
+def test_a_write_waits_at_its_node_while_the_chain_is_overloaded(method: str, serve: Serve, connect: Clients) -> None:
+    node, waits = Chain().node(), [1, 1, None, 7_200_000]
+
+    def overloaded(params: Json) -> Json:
+        wait = waits.pop(0)
+        return error(REFUSED, code="MEMPOOL_FULL", retryAfterMillis=wait) if wait else node(method, params)
+
+    first, second = serve(except_for(method, overloaded, node)), serve(node)
+    client = connect(first, second, timeout=3600)
+
+    def write() -> object:
+        return client.log(LOG).append("a") if method == "log.append" else client.store.put("alice/a", "b")
+
+    write()
+    with pytest.raises(quorate.UnavailableError, match=f"retry in 7200.0 s.*{first.url}"):
+        write()
+    assert (waits, second.methods) == ([], [])
+
+
 def test_a_refused_append_is_not_offered_to_another_node(serve: Serve, connect: Clients) -> None:
     node = Chain().node()
     first, second = serve(except_for("log.append", lambda _: error(FAILED, code="TERMS_CHANGED"), node)), serve(node)
-    with pytest.raises(quorate.TermsChangedError):
+    with pytest.raises(quorate.TermsChangedError, match=first.url):
         connect(first, second).log(LOG).append("a", if_revision=1)
     assert second.methods == []
 

@@ -18,11 +18,16 @@ func decodeCanonical(encoded []byte, into proto.Message) bool {
 // canonical encodes a message without its unknown fields. The library puts members of a oneof last, and sorts maps in
 // another way, so it gets one field or map entry at a time.
 func canonical(message protoreflect.Message) (encoded []byte) {
+	// Only invalid UTF-8 makes encoding fail, and decoding has refused that.
+	library := proto.MarshalOptions{AllowPartial: true, Deterministic: true}
+	if isFlat(message) {
+		encoded, _ = library.Marshal(message.Interface())
+		return encoded
+	}
 	emit := func(fill func(part protoreflect.Message)) {
 		part := message.New()
 		fill(part)
-		// Only invalid UTF-8 makes this fail, and decoding has refused that.
-		encoded, _ = proto.MarshalOptions{AllowPartial: true}.MarshalAppend(encoded, part.Interface())
+		encoded, _ = library.MarshalAppend(encoded, part.Interface())
 	}
 	var fields []protoreflect.FieldDescriptor
 	for field := range message.Range {
@@ -48,6 +53,17 @@ func canonical(message protoreflect.Message) (encoded []byte) {
 		}
 	}
 	return encoded
+}
+
+// isFlat reports whether the library's own encoding is canonical, as it is for the entries of a log.
+func isFlat(message protoreflect.Message) bool {
+	descriptor := message.Descriptor()
+	for i := range descriptor.Fields().Len() {
+		if descriptor.Fields().Get(i).Message() != nil {
+			return false
+		}
+	}
+	return descriptor.Oneofs().Len() == 0 && descriptor.ExtensionRanges().Len() == 0 && len(message.GetUnknown()) == 0
 }
 
 // preEncoded replaces a message by one that the library encodes canonically, as it copies unknown fields verbatim.

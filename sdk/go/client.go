@@ -161,8 +161,8 @@ func (c *Client) checkChain(ctx context.Context, n *node) error {
 }
 
 func otherChain(subject string, chain, expected Hash) error {
-	return fmt.Errorf("%w: %s belongs to the chain %s, but the genesis to %s. If the chain was restarted, use its "+
-		"new genesis, and compare its logs with what you have processed",
+	return fmt.Errorf("%w: %s belongs to the chain %s, but the genesis to %s. Check that they belong together. "+
+		"If the chain was restarted, use its new genesis, and compare its logs with what you have processed",
 		ErrHistoryChanged, subject, chain, expected)
 }
 

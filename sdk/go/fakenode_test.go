@@ -158,7 +158,9 @@ func (n *fakeNode) appendBatch(r request) reply {
 		}
 	}
 	last := len(transactions) - 1
-	return params{"entries": answers, "earlier": transactions[:last], "txId": transactions[last]["txId"], "height": c.height}
+	answer := transactions[last]
+	answer["entries"], answer["earlier"] = answers, transactions[:last]
+	return answer
 }
 
 func (n *fakeNode) append(id string, data []byte, ifIndex *int64) reply {

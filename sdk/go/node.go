@@ -127,7 +127,8 @@ func (n *node) request(ctx context.Context, method string, arguments params, lea
 		Result json.RawMessage
 		Error  *RPCError
 	}
-	if json.Unmarshal(body, &response) != nil || (response.Result == nil && (response.Error == nil || response.Error.Code == 0)) {
+	isJSON := json.Unmarshal(body, &response) == nil
+	if !isJSON || (response.Result == nil && (response.Error == nil || response.Error.Code == 0)) {
 		return nil, &HTTPError{status}
 	}
 	n.answered.Store(true)

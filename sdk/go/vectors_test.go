@@ -255,7 +255,7 @@ func TestVerifierDemandsTheTransaction(t *testing.T) {
 		equal(t, tx.Sender != nil, strings.HasPrefix(name, "content"))
 		equal(t, len(tx.Calls) > 0, strings.HasPrefix(name, "content"))
 		failsCheck(t, errorOf(verifier.Transaction(encoded, Hash{1})), "claim")
-		failsCheck(t, errorOf(verifier.Key(encoded, "")), "claim")
+		failsCheck(t, errorOf(verifier.Key(encoded, "alice/key")), "claim")
 	}
 }
 

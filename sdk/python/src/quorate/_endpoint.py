@@ -117,10 +117,11 @@ class Endpoint:
             self._connections.get().renew()
             if isinstance(outcome, QuorateError):
                 raise outcome
-            reason = _printable(str(outcome) or type(outcome).__name__, token)
+            reason = _printable(str(outcome).rstrip(".") or type(outcome).__name__, token)
             sent = not isinstance(outcome, _BEFORE_SENDING)
             if not sent and "CERTIFICATE_VERIFY_FAILED" in reason:
-                raise AccessError(f"the certificate of {self.url} is not trusted: check the URL and ca_file ({reason})")
+                remedy = "check ca_file, and that the URL has the node's host and RPC port"
+                raise AccessError(f"the certificate of {self.name} is not trusted: {remedy} ({reason})")
             raise (NoAnswerError if isinstance(outcome, httpx.TimeoutException) else NotANodeError)(reason, sent)
         return self._result(*outcome, request_id, token)
 

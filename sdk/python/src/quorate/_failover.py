@@ -126,7 +126,7 @@ class Nodes:
             self._avoid(node, failure)
 
     def pause(self, seconds: float) -> None:
-        if self._is_closed or self._closing.get().wait(max(0, seconds)):
+        if self._is_closed or (seconds > 0 and self._closing.get().wait(seconds)):
             raise ClosedError("the client was closed: create a new one")
 
     def close(self) -> None:

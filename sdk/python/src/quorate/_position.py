@@ -38,3 +38,10 @@ class Position:
 
     def __str__(self) -> str:
         return ":".join(str(part) for part in (self.chain_id, self.index, self.hash) if part is not None)
+
+
+def proven_position(index: int, running_hash: bytes, chain_id: str) -> Position:
+    """Skips the checks of a caller's arguments, which would take a third of the time of verifying a small entry."""
+    position = object.__new__(Position)
+    position.__dict__.update(index=index, hash=running_hash.hex(), chain_id=chain_id)
+    return position

@@ -8,7 +8,7 @@ from quorate._claims import Block, Entry, KeyState, LogRange, Row, Rows
 from quorate._encoding import Header, decode, running_hash, sha256
 from quorate._errors import require
 from quorate._merkle import is_in_state
-from quorate._position import Position
+from quorate._position import Position, proven_position
 from quorate._proto import kv_pb2, log_pb2
 from quorate._proto import wire_pb2 as wire
 
@@ -75,7 +75,7 @@ def _as_range(
             start_index, start_hash = entry.index - 1, entry.previous_hash
         elif entry.index != entries[-1].index + 1:
             return None
-        at, key = Position(entry.index, own_hash.hex(), chain_id), entry.key.hex()
+        at, key = proven_position(entry.index, own_hash, chain_id), entry.key.hex()
         entries.append(Entry(at.index, entry.data, entry.id or None, entry.member, key, entry.height, entry.time, at))
     if start_index < 0 or len(start_hash) != 32 or (entries and rows[1].name != f"{log}/{entries[-1].index:019d}"):
         return None

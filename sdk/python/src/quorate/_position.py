@@ -31,10 +31,17 @@ class Position:
     @classmethod
     def parse(cls, text: str) -> "Position":
         """Reads `CHAIN:INDEX:HASH`, `INDEX:HASH` or `INDEX`, and raises `ValueError` for any other text."""
-        match = _TEXT.fullmatch(text)
+        match = _TEXT.fullmatch(_arguments.of_type("a position's text", text, str))
         if not match:
             raise ValueError(f"{text!r} is not a position: write CHAIN:INDEX:HASH, INDEX:HASH or INDEX")
         return cls(int(match[2]), match[3], match[1])
 
     def __str__(self) -> str:
         return ":".join(str(part) for part in (self.chain_id, self.index, self.hash) if part is not None)
+
+
+def proven_position(index: int, running_hash: bytes, chain_id: str) -> Position:
+    """Skips the checks of a caller's arguments, which would take a third of the time of verifying a small entry."""
+    position = object.__new__(Position)
+    position.__dict__.update(index=index, hash=running_hash.hex(), chain_id=chain_id)
+    return position

@@ -10,7 +10,7 @@ const client = new Client(url, { genesis });
 const answer = await client.appendLog("@shared", "hello", { id: randomUUID() });
 if (!("index" in answer)) throw new Error(`not appended: ${answer.outcome}`);
 
-for await (const entry of client.followLog("@shared", { fromIndex: answer.index, verify: { genesis } })) {
+for await (const entry of client.followLog("@shared", { fromIndex: answer.index })) {
   console.log(`proven: ${entry.member} appended ${new TextDecoder().decode(entry.data)}`);
   // Store entry.position with the entry's effects, and resume with { after: position }.
   break;

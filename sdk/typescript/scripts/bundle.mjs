@@ -46,10 +46,10 @@ const { metafile } = await build({
   metafile: true,
 });
 
-const omitProxy = {
-  name: "omit-proxy",
+const browserConnections = {
+  name: "browser-connections",
   setup(bundler) {
-    bundler.onResolve({ filter: /^\.\/proxy\.js$/ }, () => ({ path: resolve("scripts/no-proxy.mjs") }));
+    bundler.onResolve({ filter: /^\.\/connection\.js$/ }, () => ({ path: resolve("src/rpc/connection-browser.ts") }));
   },
 };
 
@@ -57,7 +57,7 @@ await build({
   ...common,
   entryPoints: ["src/index.ts", "src/gen/**/*.ts"],
   outdir: "dist/browser",
-  plugins: [omitProxy],
+  plugins: [browserConnections],
 });
 
 // To keep the order of side effects, esbuild also imports chunks of which a file uses nothing. The package has no side

@@ -1,6 +1,7 @@
 // Plain JavaScript, and values that come from JSON, escape the compiler. Without these checks, an argument of the wrong
 // type would be signed as other bytes, or would make a genuine receipt look forged.
 import { isBytes } from "@noble/hashes/utils.js";
+import { wellFormed } from "./errors.js";
 
 /** The message never shows the value, which may be a secret. */
 export function requireType(condition: unknown, what: string, value: unknown, expected: string): asserts condition {
@@ -18,6 +19,23 @@ export function requireText(what: string, value: unknown): asserts value is stri
 
 export function requireBigInt(what: string, value: unknown): asserts value is bigint {
   requireType(typeof value === "bigint", what, value, "a bigint");
+}
+
+export function requireInteger(what: string, value: unknown, min: number, max: number): asserts value is number {
+  requireType(typeof value === "number", what, value, "a number");
+  wellFormed(
+    Number.isInteger(value) && value >= min && value <= max,
+    `${what} must be a whole number from ${min} to ${max}`,
+  );
+}
+
+export function requireObject(what: string, value: unknown): asserts value is object {
+  const isObject = typeof value === "object" && value !== null && !Array.isArray(value) && !ArrayBuffer.isView(value);
+  requireType(isObject && !(value instanceof Promise), what, value, "an object");
+}
+
+export function requireIterable(what: string, value: unknown, expected: string): void {
+  requireType(typeof value === "object" && value !== null && Symbol.iterator in value, what, value, expected);
 }
 
 export function requireId(what: string, value: unknown): asserts value is string {

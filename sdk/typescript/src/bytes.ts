@@ -25,15 +25,15 @@ export function equal(a: Uint8Array, b: Uint8Array): boolean {
   return equalBytes(a, b);
 }
 
-export function bytesOf(content: Content): Uint8Array {
+export function bytesOf(content: Content, what = "the content"): Uint8Array {
   if (typeof content === "string") return utf8ToBytes(content);
-  requireType(isBytes(content), "the content", content, "unparsed text or a Uint8Array");
+  requireType(isBytes(content), what, content, "unparsed text or a Uint8Array");
   return content;
 }
 
 /** The `|` of encodings.md. */
 export function join(...parts: Content[]): Uint8Array {
-  return concatBytes(...parts.map(bytesOf));
+  return concatBytes(...parts.map((part) => bytesOf(part)));
 }
 
 /** The `H` of encodings.md, over the joined parts. */

@@ -48,6 +48,8 @@ export type ReceiptCheck =
 /** The receipt proves nothing. Check the genesis file and the pin, or ask another node. */
 export class ReceiptRefusedError extends QuorateError {
   override name = "ReceiptRefusedError";
+  /** The URL of the node that has sent the receipt, if a client has fetched it. */
+  declare node?: string;
   constructor(
     readonly check: ReceiptCheck,
     readonly reason: string,

@@ -3,7 +3,7 @@
 import { requireBigInt, requireBytes, requireId, requireType } from "./arguments.js";
 import { fromHex, hash, MIB, toHex, type Content } from "./bytes.js";
 import type { Validator } from "./consensus.js";
-import { FormatError, messageOf } from "./errors.js";
+import { FormatError, messageOf, wellFormed } from "./errors.js";
 import { parseJson, stringifyJson } from "./json.js";
 import { canonicalSettings } from "./settings.js";
 import {
@@ -113,6 +113,8 @@ function canonicalBudget(development: boolean, given: { bytes: bigint; period: s
  * @throws {@link FormatError}
  */
 export function parseGenesis(content: Content): Genesis {
+  const isPath = typeof content === "string" && /^[^{]*\.json$/.test(content);
+  wellFormed(!isPath, "this is the name of a file: pass its content, such as readFileSync gives");
   try {
     const file = genesisFile(parseJson(content, 8 * MIB), "genesis");
     const canonical = { ...file, storageBudget: canonicalBudget(file.development, file.storageBudget) };

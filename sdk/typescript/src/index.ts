@@ -32,9 +32,10 @@ export { parsePin, verifyAnyReceipt, type Pin, type Proven } from "./receipt/ver
 export * from "./rpc/client.js";
 export * from "./rpc/errors.js";
 export { IncompleteAppendError, type AppendOutcome, type NewEntry } from "./rpc/log-append.js";
-export type { Appended } from "./rpc/logs.js";
+export type { Appended, LogTerms } from "./rpc/logs.js";
 export type { NodeAddress } from "./rpc/nodes.js";
 export * from "./rpc/options.js";
+export type { About } from "./rpc/proving.js";
 export type { Submission } from "./rpc/submission.js";
 export type { Filter, Notification, Position, Progress, SubscribeOptions } from "./rpc/subscription.js";
 export { parseSshKey, type SshKey } from "./ssh.js";

@@ -68,6 +68,7 @@ export function stringifyJson(value: Json): string {
   if (typeof value === "bigint") return value.toString();
   const isBinary = ArrayBuffer.isView(value) || value instanceof ArrayBuffer;
   requireType(!isBinary, "a JSON value", value, "bytes as a string, which toHex makes");
+  requireType(typeof value !== "symbol" && typeof value !== "function", "a JSON value", value, "data");
   if (Array.isArray(value)) return `[${value.map(stringifyJson).join(",")}]`;
   if (value === null || typeof value !== "object") return JSON.stringify(value);
   const members = Object.entries(value).flatMap(([name, member]) =>

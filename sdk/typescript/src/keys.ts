@@ -2,7 +2,7 @@
 import { ed25519 } from "@noble/curves/ed25519.js";
 import { randomBytes } from "@noble/hashes/utils.js";
 import { ml_dsa65 } from "@noble/post-quantum/ml-dsa.js";
-import { requireBytes } from "./arguments.js";
+import { requireBytes, requireText, requireType } from "./arguments.js";
 import { hash, join, toHex, uint } from "./bytes.js";
 import { UnsupportedSchemeError, wellFormed } from "./errors.js";
 
@@ -91,6 +91,7 @@ const hybrid: Scheme = {
 };
 
 export function schemeNamed(name: string): Scheme {
+  requireText("the scheme", name);
   const scheme = [classical, postQuantum, hybrid].find((candidate) => candidate.name === name);
   if (!scheme) {
     throw new UnsupportedSchemeError(name, "use ed25519, ml-dsa-65 or ed25519+ml-dsa-65, or else the Java client");
@@ -134,6 +135,12 @@ export function createSigner(scheme: SchemeName, seed: Uint8Array): Signer {
 export function publicKeyOf({ publicKey }: Signer): Uint8Array {
   requireBytes("the signer's public key", publicKey);
   return publicKey;
+}
+
+export function requireSigner(signer: Signer): void {
+  requireType(typeof signer?.sign === "function", "the signer", signer, "the result of createSigner, or a Signer");
+  requireText("the signer's scheme", signer.scheme);
+  publicKeyOf(signer);
 }
 
 /** Like {@link publicKeyOf}, checks the type of what the signer returns. */

@@ -1,6 +1,6 @@
 import type { DescMessage, MessageInitShape } from "@bufbuild/protobuf";
 import { blake3 } from "@noble/hashes/blake3.js";
-import { requireBytes } from "./arguments.js";
+import { requireBytes, requireObject, requireText } from "./arguments.js";
 import { fromHex, join, sized, uint } from "./bytes.js";
 import { FormatError, messageOf, wellFormed } from "./errors.js";
 import { CallSchema as ApprovalsCall } from "./gen/quorate/approvals_pb.js";
@@ -9,8 +9,8 @@ import { CallSchema as LogCall } from "./gen/quorate/log_v2_pb.js";
 import { CallSchema as MembersCall, Role } from "./gen/quorate/members_pb.js";
 import { CallSchema as QuorumCall } from "./gen/quorate/quorum_pb.js";
 import { requireGenesis, type Genesis } from "./genesis.js";
-import { addressOf, signWith, type Signer } from "./keys.js";
-import { encode, requireFieldTypes } from "./protobuf.js";
+import { addressOf, requireSigner, signWith, type Signer } from "./keys.js";
+import { encode, requireFieldTypes, requireSchema } from "./protobuf.js";
 
 /** An encoded call of a module. */
 export interface Operation {
@@ -20,6 +20,8 @@ export interface Operation {
 
 /** A call of any module, given the schema that protobuf-es generates for its call message. */
 export function operation<D extends DescMessage>(module: string, schema: D, call: MessageInitShape<D>): Operation {
+  requireText("the module", module);
+  requireSchema(schema);
   requireFieldTypes(schema, call);
   try {
     return { module, call: encode(schema, call) };
@@ -67,6 +69,7 @@ export const members = callsOf("members", MembersCall);
  * @param owner - the member's current owner key or its address, which is `member.owner` of `member.get`
  */
 export async function proveInstanceKey(signer: Signer, member: string, owner: Uint8Array): Promise<Uint8Array> {
+  requireSigner(signer);
   requireBytes("the owner", owner);
   return signWith(
     signer,
@@ -80,6 +83,7 @@ export function ballotCommitment(
   vote: { decision: string; instanceId: string; value: string; nonce: Uint8Array },
 ): Uint8Array {
   requireGenesis(genesis);
+  requireObject("the vote", vote);
   requireBytes("the nonce", vote.nonce);
   wellFormed(vote.nonce.length === 32, "the nonce must be 32 random bytes");
   const fields = [

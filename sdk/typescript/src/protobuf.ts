@@ -35,6 +35,15 @@ export function encode<D extends DescMessage>(schema: D, message: MessageInitSha
   return toBinary(schema, create(schema, message));
 }
 
+export function requireSchema(schema: DescMessage): void {
+  requireType(
+    schema?.kind === "message",
+    "the schema",
+    schema,
+    "one that protobuf-es has generated, such as EntrySchema",
+  );
+}
+
 /** For a caller's message. protobuf-es would write an `ArrayBuffer` as other bytes, and bytes in a string as digits. */
 export function requireFieldTypes(schema: DescMessage, message: unknown): void {
   const isObject = typeof message === "object" && message !== null && !ArrayBuffer.isView(message);

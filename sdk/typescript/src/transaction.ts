@@ -1,12 +1,12 @@
 // encodings.md, Transactions.
 import { randomBytes } from "@noble/hashes/utils.js";
-import { requireBytes } from "./arguments.js";
+import { requireBigInt, requireBytes, requireIterable, requireObject } from "./arguments.js";
 import { fromHex, hash, join, toHex } from "./bytes.js";
 import { UnsupportedSchemeError, wellFormed } from "./errors.js";
 import { OperationSchema } from "./gen/quorate/chain_pb.js";
 import { TransactionBodySchema, TransactionSchema } from "./gen/quorate/transaction_pb.js";
 import { requireGenesis, type Genesis } from "./genesis.js";
-import { publicKeyOf, signWith, type Signer } from "./keys.js";
+import { publicKeyOf, requireSigner, signWith, type Signer } from "./keys.js";
 import type { Operation } from "./operations.js";
 import { encode, requireFieldTypes } from "./protobuf.js";
 
@@ -32,9 +32,14 @@ export interface TransactionContent {
 export async function signTransaction(
   genesis: Genesis,
   signer: Signer,
-  { operations, expiryMillis, salt = randomBytes(16) }: TransactionContent,
+  content: TransactionContent,
 ): Promise<SignedTransaction> {
   requireGenesis(genesis);
+  requireSigner(signer);
+  requireObject("the content of the transaction", content);
+  const { operations, expiryMillis, salt = randomBytes(16) } = content;
+  requireIterable("operations", operations, "an array of operations");
+  requireBigInt("expiryMillis", expiryMillis);
   requireBytes("the salt", salt);
   for (const operation of operations) requireFieldTypes(OperationSchema, operation);
   const accepted = new Set(["ed25519", ...genesis.schemes]);

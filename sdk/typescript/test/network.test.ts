@@ -3,11 +3,13 @@ import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { connect, createServer, type AddressInfo, type Socket } from "node:net";
+import { json } from "node:stream/consumers";
 import { test } from "node:test";
 import * as quorate from "@quorate/client";
 import { Choice, kv, quorum, type Operation, type SchemeName, type Signer } from "@quorate/client";
 import { InstanceSchema } from "@quorate/client/proto/members";
 import { register } from "../examples/register.js";
+import { serve } from "./servers.js";
 import { env } from "./support.js";
 
 const urls = env("QUORATE_RPC").split(",");
@@ -210,10 +212,62 @@ test("a log is appended to, followed at another node, proven and trimmed", async
   );
 });
 
+test("with a genesis, many appends are proven, and so are repetitions, refusals and deleted entries", async () => {
+  const client = new quorate.Client(urls[0]!, { genesis });
+  const log = unique();
+  const entries = Array.from({ length: 900 }, (_, i) => ({ id: `${i}`, data: `entry ${i}` }));
+  const expected = (status: string) => entries.map((_, i) => `${status} ${i + 1}`);
+  const append = async () => (await client.appendAll(log, entries)).map(({ status, index }) => `${status} ${index}`);
+  assert.deepEqual(await append(), expected("appended"));
+  assert.deepEqual(await append(), expected("repeated"));
+  assert.equal(await client.findInLog(log, "7", { member }), 8n);
+  assert.equal((await client.appendLog(log, "other", { id: "7" })).outcome, "conflict");
+  assert.equal((await client.appendLog(log, "late", { id: "late", ifIndex: 1n })).outcome, "unmet");
+  assert.equal((await client.appendLog(log, "entry 7", { id: "7", ifIndex: 1n })).outcome, "repeated");
+  assert.equal((await client.appendLog(log, "")).outcome, "appended");
+  const stopped = await client
+    .appendAll(log, [
+      { id: "new", data: "" },
+      { id: "7", data: "" },
+    ])
+    .catch((error) => error);
+  assert.deepEqual(
+    stopped.outcomes.map(({ status }: quorate.AppendOutcome) => status),
+    ["appended", "conflict"],
+  );
+
+  // The second call has two transactions, whose receipts must now prove what the log no longer has.
+  while ((await client.logTerms(log)).oldest < 800n) await client.call("log.trim", { log, before: 800n });
+  assert.deepEqual(await append(), expected("repeated"));
+});
+
+test("an append is not proven if a node in between drops it, or changes its result", async (t) => {
+  const log = unique();
+  const { height, txId } = await writer.appendLog(log, "first", { id: "a" });
+  for (const lie of [
+    { outcome: "appended", index: 1 },
+    { outcome: "appended", index: 2 },
+    { outcome: "conflict", conflictIndex: 1 },
+    { outcome: "unmet", nextIndex: 2 },
+  ]) {
+    const { url } = await serve(t, async (request, response) => {
+      const { method, params } = (await json(request)) as { method: string; params: quorate.JsonObject };
+      const result = method === "log.append" ? { ...lie, height, txId } : await writer.call(method, params);
+      response.end(quorate.stringifyJson({ result }));
+    });
+    await assert.rejects(
+      new quorate.Client(url, { genesis }).appendLog(log, "second", { id: "b" }),
+      ({ cause, outcomeUnknown }: quorate.UnprovenAppendError) =>
+        outcomeUnknown && cause instanceof quorate.ReceiptRefusedError,
+    );
+  }
+});
+
 test("an append demands the revision of a log's terms", async () => {
   const log = unique();
   const { revision } = await writer.call("log.share", { log, writers: [], retentionMillis: 60_000 });
   assert.equal(revision, 1n);
+  assert.equal((await writer.logTerms(log)).retentionMillis, 60_000n);
   // With several nodes, the client first asks for the member.
   const client = new quorate.Client([urls[0]!, urls[0]!]);
   assert.equal((await client.appendLog(log, "x", { id: "a", ifRevision: 1n })).outcome, "appended");

@@ -1,4 +1,5 @@
 // approvals.md, Attempts and Votes.
+import { requireText, requireType } from "../arguments.js";
 import { equal, toHex } from "../bytes.js";
 import { wellFormed } from "../errors.js";
 import * as proto from "../gen/quorate/approvals_pb.js";
@@ -110,6 +111,8 @@ export function lastVote(attempt: Attempt, keys: readonly VoterKey[]): CastVote 
 
 /** The number that the next vote or withdrawal of the person with this name must have. */
 export function nextVoteNumber(attempt: Attempt, signer: string): number {
+  requireType(Array.isArray(attempt?.versions), "the attempt", attempt, "that of the result of verifyRequest");
+  requireText("the name of the signer", signer);
   const keys = attempt.versions
     .flatMap(({ groups }) => groups.flat())
     .filter(({ name }) => name === signer)

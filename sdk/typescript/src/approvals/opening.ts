@@ -1,5 +1,6 @@
 // approvals.md, Openings.
 import { create, type MessageInitShape } from "@bufbuild/protobuf";
+import { requireText } from "../arguments.js";
 import { equal, hash, toHex, type Content } from "../bytes.js";
 import { wellFormed } from "../errors.js";
 import {
@@ -28,6 +29,7 @@ export interface Subject {
 
 /** The subject of a file with this name and content. */
 export function subjectOf(name: string, content: Content): Subject {
+  requireText("the name of a subject", name);
   return { name, sha256: hash(content) };
 }
 

@@ -1,6 +1,6 @@
 // approvals.md, Statements.
 import { create, type MessageInitShape } from "@bufbuild/protobuf";
-import { requireId } from "../arguments.js";
+import { requireId, requireObject } from "../arguments.js";
 import { toHex } from "../bytes.js";
 import { wellFormed } from "../errors.js";
 import {
@@ -14,7 +14,7 @@ import {
   type Vote,
   type VoteSignature,
 } from "../gen/quorate/approvals_pb.js";
-import type { Signer } from "../keys.js";
+import { requireSigner, type Signer } from "../keys.js";
 import { operation, type Operation } from "../operations.js";
 import { requireFieldTypes } from "../protobuf.js";
 import { idOf, nextVersionOf, openingHash, readOpening, requestOf } from "./opening.js";
@@ -38,7 +38,7 @@ export type Statement = {
  * @throws `FormatError` if a part is malformed
  */
 export function statementText(statement: Statement): string {
-  requireId("the chain id of a statement", statement.chainId);
+  requireStatement(statement);
   const opening = readOpening(statement.opening);
   const { name, number } = idOf(opening);
   const { subjects, validUntil } = requestOf(opening);
@@ -58,6 +58,13 @@ export function statementText(statement: Statement): string {
     ...signerLines(statement, opening),
   ];
   return lines.map((line) => `${line}\n`).join("");
+}
+
+function requireStatement(statement: Statement): void {
+  requireObject("the statement", statement);
+  requireId("the chain id of a statement", statement.chainId);
+  const isKnown = ["opening", "cancellation", "vote"].includes(statement.action);
+  wellFormed(isKnown, 'the action of a statement must be "opening", "cancellation" or "vote"');
 }
 
 function signerLines(statement: Statement, opening: Opening): string[] {
@@ -100,6 +107,7 @@ function readVote(given: MessageInitShape<typeof VoteSchema>): Vote {
  * @throws `FormatError` if a part of the statement is malformed
  */
 export async function signStatement(signer: Signer, statement: Statement): Promise<VoteSignature> {
+  requireSigner(signer);
   return signText(signer, statementText(statement));
 }
 
@@ -110,6 +118,7 @@ export function statementOperation(statement: Statement, signature: VoteSignatur
 }
 
 export function callOf(statement: Statement, signature?: VoteSignature): Call {
+  requireStatement(statement);
   const opening = readOpening(statement.opening);
   switch (statement.action) {
     case "opening":

@@ -1,6 +1,14 @@
 // approvals.md, Verification. The order of the steps is part of the specification.
 import { create } from "@bufbuild/protobuf";
-import { requireBigInt, requireBytes, requireId, requireText, requireType } from "../arguments.js";
+import {
+  requireBigInt,
+  requireBytes,
+  requireId,
+  requireIterable,
+  requireObject,
+  requireText,
+  requireType,
+} from "../arguments.js";
 import { equal, toHex } from "../bytes.js";
 import type { Header } from "../consensus.js";
 import { FormatError, QuorateError, wellFormed } from "../errors.js";
@@ -117,9 +125,11 @@ export function verifyRequest(
 }
 
 function requireQuery(query: ApprovalQuery): void {
+  requireObject("the query", query);
   const { policy, request, subjects = [], acceptOlderVersions: older = false } = query;
   requireId("the pin of the policy", policy);
   requireText("the name of the request", request);
+  requireIterable("subjects", subjects, "an array of results of subjectOf");
   for (const { name, sha256 } of subjects) {
     requireText("the name of a subject", name);
     requireBytes("the digest of a subject", sha256);

@@ -1,13 +1,13 @@
 // A node can send a valid receipt of something else, so each of these functions takes the caller's question.
 import { fromBinary, type DescMessage, type MessageShape } from "@bufbuild/protobuf";
-import { requireBigInt, requireId, requireText } from "../arguments.js";
+import { requireBigInt, requireId, requireObject, requireText } from "../arguments.js";
 import { equal, fromHex } from "../bytes.js";
 import { check } from "../errors.js";
 import { OperationResultSchema, type OperationResult } from "../gen/quorate/chain_pb.js";
 import { EntrySchema, type Entry } from "../gen/quorate/kv_pb.js";
 import type { TransactionResult, TransactionResult_Failure } from "../gen/quorate/transaction_pb.js";
 import type { Genesis } from "../genesis.js";
-import { tryDecode } from "../protobuf.js";
+import { requireSchema, tryDecode } from "../protobuf.js";
 import { tableOf } from "./claims.js";
 import { contentFacts, type ContentFacts } from "./content.js";
 import { readDecision, type DecisionFacts } from "./decision.js";
@@ -30,9 +30,12 @@ const OTHER_CLAIM = "it proves something else: check that you use the full name 
 export function verifyEntry<D extends DescMessage>(
   genesis: Genesis,
   receipt: Uint8Array,
-  { table, key, schema }: { table: string; key: string; schema: D },
+  row: { table: string; key: string; schema: D },
   pin?: Pin,
 ): Proven<{ entry?: MessageShape<D> }> {
+  requireObject("the argument with the table, key and schema", row);
+  const { table, key, schema } = row;
+  requireSchema(schema);
   requireText("the table", table);
   requireText("the key", key);
   const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
@@ -96,7 +99,7 @@ export function verifyTransaction(
   transaction: { id: string; expiryMillis?: bigint },
   pin?: Pin,
 ): Proven<Outcome> {
-  requireId("the id of the transaction", transaction.id);
+  requireId("the id of the transaction", transaction?.id);
   if (transaction.expiryMillis !== undefined) requireBigInt("the expiry", transaction.expiryMillis);
   const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
   const id = fromHex(transaction.id);
@@ -120,7 +123,7 @@ export function verifyTransactionContent(
   transaction: { id: string },
   pin?: Pin,
 ): Proven<Execution & ContentFacts> {
-  requireId("the id of the transaction", transaction.id);
+  requireId("the id of the transaction", transaction?.id);
   const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
   check("claim", claim.kind === "executed" && equal(claim.result.transactionId, fromHex(transaction.id)), OTHER_CLAIM);
   check("claim", claim.content, "it proves only the result: fetch it with content: true, or ask another node");

@@ -1,7 +1,8 @@
 // log.md, Export.
+import { requireBytes, requireObject, requireType } from "../arguments.js";
 import { equal, MIB } from "../bytes.js";
 import { check } from "../errors.js";
-import type { Genesis } from "../genesis.js";
+import { requireGenesis, type Genesis } from "../genesis.js";
 import { EXPORT_LINE, readRange, requireLogName, type LogEntry } from "./range.js";
 import { verifyAnyReceipt, type Pin, type Proven } from "./verify.js";
 
@@ -33,8 +34,14 @@ const DAMAGED = "the file is cut off or damaged";
 export async function verifyExport(
   genesis: Genesis,
   file: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
-  { log, pin, onEntry }: ExportOptions = {},
+  options: ExportOptions = {},
 ): Promise<Proven<LogExport>> {
+  requireGenesis(genesis);
+  const isSequence = typeof file === "object" && file && (Symbol.asyncIterator in file || Symbol.iterator in file);
+  requireType(isSequence && !ArrayBuffer.isView(file), "the file", file, "createReadStream(path), or [bytes]");
+  requireObject("the argument with the options", options);
+  const { log, pin, onEntry } = options;
+  requireType(onEntry === undefined || typeof onEntry === "function", "onEntry", onEntry, "a function");
   if (log !== undefined) requireLogName(log);
   let whole: (Proven<LogExport> & { newest: bigint; hash: Uint8Array }) | undefined;
   for await (const receipt of receiptsOf(file)) {
@@ -63,6 +70,7 @@ async function* receiptsOf(file: AsyncIterable<Uint8Array> | Iterable<Uint8Array
   let part = new Uint8Array(EXPORT_LINE.length);
   let filled = 0;
   for await (let piece of file) {
+    requireBytes("a piece of the file", piece);
     while (piece.length > 0 || filled === part.length) {
       const taken = piece.subarray(0, part.length - filled);
       part.set(taken, filled);

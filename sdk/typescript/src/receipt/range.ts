@@ -1,5 +1,5 @@
 // log.md, Entries and Receipts.
-import { requireBigInt, requireText } from "../arguments.js";
+import { requireBigInt, requireObject, requireText } from "../arguments.js";
 import { bytesOf, equal, hash } from "../bytes.js";
 import { check, wellFormed } from "../errors.js";
 import { EntrySchema, LogSchema } from "../gen/quorate/log_pb.js";
@@ -46,6 +46,8 @@ export type RangeQuery = { log: string; fromIndex: bigint; limit: number };
 /** Without `fromIndex`, it asks for the oldest entries that the log has when the request arrives. */
 export type OpenRangeQuery = Omit<RangeQuery, "fromIndex"> & { fromIndex?: bigint };
 
+export const MAX_RECEIPT_ENTRIES = 8192;
+
 export const EXPORT_LINE = bytesOf("quorate log export 1\n");
 
 const FULL_NAME = /^(@|[\w.-]{1,64}\/)[\w.-]{1,64}$/;
@@ -62,7 +64,9 @@ export function requireLogName(log: string): void {
   );
 }
 
-export function requireRangeQuery({ log, fromIndex = 1n, limit }: OpenRangeQuery): void {
+export function requireRangeQuery(query: OpenRangeQuery): void {
+  requireObject("the query", query);
+  const { log, fromIndex = 1n, limit } = query;
   requireLogName(log);
   requireBigInt("fromIndex", fromIndex);
   wellFormed(fromIndex >= 1n, "fromIndex must be at least 1");

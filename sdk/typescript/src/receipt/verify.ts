@@ -29,7 +29,7 @@ export function parsePin(text: string): Pin {
   return { height: BigInt(height), id: id.toLowerCase() };
 }
 
-function requirePin(pin: Pin): void {
+export function requirePin(pin: Pin): void {
   requireType(typeof pin === "object" && pin !== null, "the pin", pin, "the result of parsePin, or a header");
   requireBigInt("the height of the pin", pin.height);
   requireId("the id of the pin", pin.id);

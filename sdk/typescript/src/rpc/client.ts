@@ -1,27 +1,27 @@
 import { create, type MessageInitShape } from "@bufbuild/protobuf";
 import { signatureText } from "../approvals/signature.js";
 import { callOf, type Statement } from "../approvals/statement.js";
-import { requireBigInt, requireBytes, requireText } from "../arguments.js";
-import { bytesOf, toHex, type Content } from "../bytes.js";
+import { requireBigInt, requireBytes, requireId, requireInteger, requireObject, requireText } from "../arguments.js";
+import { toHex, type Content } from "../bytes.js";
 import { decodeHeader, type Header } from "../consensus.js";
 import { wellFormed } from "../errors.js";
 import { CallSchema, VersionSchema, type VoteSignature } from "../gen/quorate/approvals_pb.js";
 import type { Entry } from "../gen/quorate/kv_pb.js";
-import { PositionSchema } from "../gen/quorate/log_pb.js";
 import { requireGenesis, type Genesis } from "../genesis.js";
 import type { JsonObject } from "../json.js";
 import { requireFieldTypes } from "../protobuf.js";
-import { verifyEntry, verifyKey } from "../receipt/answers.js";
-import { requireLogName, type LogEntry, type LogRange, type OpenRangeQuery } from "../receipt/range.js";
+import { verifyKey } from "../receipt/answers.js";
+import { requireLogName, type LogEntry, type LogRange } from "../receipt/range.js";
 import type { Proven } from "../receipt/verify.js";
 import { anyObject, bytes, map, openObject, optional, uint63 } from "../shape.js";
 import type { SignedTransaction } from "../transaction.js";
+import { checkOptions } from "./check-options.js";
 import { TransportError } from "./errors.js";
-import { exchange, tryNodes, withFailover, type Call } from "./failover.js";
-import { appendAll, type AppendOutcome, type NewEntry } from "./log-append.js";
+import { withFailover, type Call } from "./failover.js";
+import { appendAll, appendOne, type AppendOutcome, type NewEntry } from "./log-append.js";
 import { follow, givenPosition } from "./log-follow.js";
 import { readPage } from "./log-read.js";
-import { appended, type Appended } from "./logs.js";
+import { logTerms, type Appended, type LogTerms } from "./logs.js";
 import { messageJson } from "./message-json.js";
 import { Nodes, type NodeAddress } from "./nodes.js";
 import type {
@@ -36,20 +36,9 @@ import type {
   VerifiedReadOptions,
   WaitOptions,
 } from "./options.js";
-import { recencyCheck } from "./recency.js";
+import { prove, proveIndexOf, receiptCall, requireOwnChain, trustOf, type About } from "./proving.js";
 import { submission, type Submission } from "./submission.js";
 import { Subscription, type Filter, type Notification, type SubscribeOptions } from "./subscription.js";
-
-/**
- * What a receipt is to prove. `policy` is a pin. With `expiryMillis`, it can prove that a transaction never executed.
- * With `content`, it also proves the sender and calls, but nodes and verifiers of 0.3.0 refuse that.
- */
-export type About =
-  | { policy: string; request: string }
-  | { decision: string }
-  | { key: string; table?: string }
-  | OpenRangeQuery
-  | { tx: string; expiryMillis?: bigint; content?: true };
 
 const DEFAULT_WAIT_MILLIS = 30_000;
 const MAX_CLOCK_LEAD_MILLIS = 60_000n;
@@ -58,11 +47,6 @@ const heightOfEffect = map(openObject({ height: uint63 }), ({ height }) => heigh
 const head = map(openObject({ header: map(bytes, decodeHeader) }), ({ header }) => header);
 
 const found = openObject({ index: optional(uint63) });
-
-function receiptCall(about: About, { pin, minHeight, consistency, signal }: ReceiptOptions): Call<Uint8Array> {
-  const result = map(openObject({ receipt: bytes }), ({ receipt }) => receipt);
-  return { method: "chain.receipt", params: { ...about, from: pin?.height, minHeight, consistency }, result, signal };
-}
 
 /** The time from which a lifetime counts. A node that is far ahead counts as failed, so that the next one is asked. */
 const currentTime = map(head, ({ timeMillis }) => {
@@ -75,66 +59,72 @@ const currentTime = map(head, ({ timeMillis }) => {
 });
 
 /**
- * Calls nodes, whose answers are unproven until you verify a receipt. It stays with one node until that is unreachable,
- * stale or overloaded, and then tries the next, unless this could apply a change twice. A request tries each node at
- * most once, and then throws `RpcError` or `TransportError`.
+ * Calls nodes. With a genesis, it proves what they say of the entries of logs. Other answers are unproven until you
+ * verify a receipt. It stays with one node until that is unreachable, stale or overloaded, and then tries the next,
+ * unless this could apply a change twice. A request tries each node at most once, and then throws a `RequestError`.
  */
 export class Client {
   readonly #nodes: Nodes;
 
   constructor(nodes: NodeAddress | readonly NodeAddress[], options: ClientOptions = {}) {
+    checkOptions(options);
     const { token, timeoutMillis = 30_000, genesis } = options;
-    if (genesis !== undefined) requireGenesis(genesis);
-    this.#nodes = new Nodes([nodes].flat(), token, timeoutMillis, genesis?.chainId);
+    this.#nodes = new Nodes([nodes].flat(), token, timeoutMillis, genesis);
   }
 
   /** Calls any method of docs/reference/rpc.md. Integers in the result are `bigint`s. */
-  call(method: string, params: JsonObject = {}, { signal }: CallOptions = {}): Promise<JsonObject> {
-    return withFailover(this.#nodes, { method, params, result: anyObject, signal });
+  async call(method: string, params: JsonObject = {}, options: CallOptions = {}): Promise<JsonObject> {
+    requireText("the method", method);
+    requireObject("the argument with the parameters", params);
+    return this.#request({ method, params, result: anyObject }, options);
   }
 
   /** The node's latest final header. It is unproven, so do not use it as a pin. */
-  head({ signal }: CallOptions = {}): Promise<Header> {
-    return withFailover(this.#nodes, { method: "chain.head", params: {}, result: head, signal });
+  head(options: CallOptions = {}): Promise<Header> {
+    return this.#request({ method: "chain.head", params: {}, result: head }, options);
   }
 
   /** An expiry for a new transaction (encodings.md, Submitting). The lifetime must be under an hour. */
-  async expiry(lifetimeMillis = 120_000, { signal }: CallOptions = {}): Promise<bigint> {
-    const now = await withFailover(this.#nodes, { method: "chain.head", params: {}, result: currentTime, signal });
+  async expiry(lifetimeMillis = 120_000, options: CallOptions = {}): Promise<bigint> {
+    requireInteger("lifetimeMillis", lifetimeMillis, 0, 3_600_000);
+    const now = await this.#request({ method: "chain.head", params: {}, result: currentTime }, options);
     return now + BigInt(lifetimeMillis);
   }
 
   /** Submits a transaction and waits for it. **Check the status.** It is safe to repeat this at any node. */
   async submit(transaction: SignedTransaction, options: WaitOptions = {}): Promise<Submission> {
-    const { waitMillis = DEFAULT_WAIT_MILLIS, signal } = options;
-    requireBytes("the field bytes of the transaction", transaction.bytes);
-    return this.#status("tx.submit", { transaction: toHex(transaction.bytes), waitMillis }, { waitMillis, signal });
+    requireBytes("the field bytes of the transaction", transaction?.bytes);
+    return this.#status("tx.submit", (waitMillis) => ({ transaction: toHex(transaction.bytes), waitMillis }), options);
   }
 
   /** Waits for a transaction without submitting it. */
-  wait({ id, expiryMillis }: Omit<SignedTransaction, "bytes">, options: WaitOptions = {}): Promise<Submission> {
-    const { waitMillis = DEFAULT_WAIT_MILLIS, signal } = options;
-    return this.#status("tx.wait", { id, expiryMillis, timeoutMillis: waitMillis }, { waitMillis, signal });
+  async wait(transaction: Omit<SignedTransaction, "bytes">, options: WaitOptions = {}): Promise<Submission> {
+    requireId("the id of the transaction", transaction?.id);
+    const { id, expiryMillis } = transaction;
+    requireBigInt("the expiry of the transaction", expiryMillis);
+    return this.#status("tx.wait", (timeoutMillis) => ({ id, expiryMillis, timeoutMillis }), options);
   }
 
   /** Has a node publish the first version of a policy of its member, which needs the scope `admin`. Returns the height. */
-  async publishPolicy(version: MessageInitShape<typeof VersionSchema>, { signal }: CallOptions = {}): Promise<bigint> {
+  async publishPolicy(version: MessageInitShape<typeof VersionSchema>, options: CallOptions = {}): Promise<bigint> {
     requireFieldTypes(VersionSchema, version);
     const call = messageJson(CallSchema, create(CallSchema, { kind: { case: "publish", value: version } }));
-    return withFailover(this.#nodes, { method: "approvals.send", params: { call }, result: heightOfEffect, signal });
+    return this.#request({ method: "approvals.send", params: { call }, result: heightOfEffect }, options);
   }
 
   /**
    * Has a node send a signed statement at the cost of its member, and returns the height of a block that has its effect.
    * The chain accepts a statement at most once, so a repetition does no harm, although the node may refuse it.
    */
-  async relay(statement: Statement, signature: VoteSignature, { signal }: CallOptions = {}): Promise<bigint> {
+  async relay(statement: Statement, signature: VoteSignature, options: CallOptions = {}): Promise<bigint> {
     const params = { call: messageJson(CallSchema, callOf(statement)), signature: signatureText(signature) };
-    return withFailover(this.#nodes, { method: "approvals.relay", params, result: heightOfEffect, signal });
+    return this.#request({ method: "approvals.relay", params, result: heightOfEffect }, options);
   }
 
   /** Fetches an unverified receipt, as the content of a receipt file. */
-  receipt(about: About, options: ReceiptOptions = {}): Promise<Uint8Array> {
+  async receipt(about: About, options: ReceiptOptions = {}): Promise<Uint8Array> {
+    requireObject("the subject of the receipt", about);
+    checkOptions(options);
     return withFailover(this.#nodes, receiptCall(about, options));
   }
 
@@ -150,55 +140,28 @@ export class Client {
   ): Promise<Proven<{ entry?: Entry }>> {
     requireText("the key", key);
     wellFormed(key.includes("/"), "write the key as MEMBER/NAME, so that the node cannot choose whose key is verified");
-    return this.#proven(genesis, { key }, options, (receipt) => verifyKey(genesis, receipt, key, options.pin));
-  }
-
-  /** Asks one node after the other for a receipt that is genuine and recent. */
-  #proven<T extends { block: Header }>(
-    genesis: Genesis,
-    about: About,
-    options: VerifiedReadOptions,
-    verify: (receipt: Uint8Array) => T,
-  ): Promise<T> {
     requireGenesis(genesis);
-    this.#nodes.verifiedChainId = genesis.chainId;
-    const requireRecent = recencyCheck(options.minHeight, options.maxAgeMillis);
-    const call = receiptCall(about, options);
-    return tryNodes<T>(
-      this.#nodes,
-      { method: call.method, signal: call.signal, isProven: () => false },
-      async (node) => {
-        const proven = verify(await exchange(node, call));
-        requireRecent(proven.block);
-        return proven;
-      },
-    );
+    checkOptions(options);
+    requireOwnChain(this.#nodes, genesis);
+    return prove(this.#nodes, { key }, options, (receipt) => verifyKey(genesis, receipt, key, options.pin));
   }
 
   /**
    * Has a node sign an append to the log `MEMBER/NAME` or `@NAME`, and waits until it is final. **Check the outcome.**
    * If the answer is lost, an append with an id is repeated at the other nodes of the same member, and no other append
    * is repeated. An error has `outcomeUnknown` if the entry may have been appended nevertheless.
+   * With a genesis, the outcome is proven, except for `height`, `txId`, `created`, and whether it was a repetition.
+   * @throws `UnprovenAppendError`
    */
-  async appendLog(log: string, data: Content, options: AppendOptions = {}): Promise<Appended> {
-    const { id, ifIndex, ifRevision, signal } = options;
-    requireLogName(log);
-    if (ifRevision !== undefined) requireBigInt("ifRevision", ifRevision);
-    const params = {
-      log,
-      dataHex: toHex(bytesOf(data)),
-      id,
-      ifIndex,
-      ifRevision,
-      ifExists: options.ifExists || undefined,
-    };
-    return withFailover(this.#nodes, { method: "log.append", params, result: appended, isOncePerMember: !!id, signal });
+  appendLog(log: string, data: Content, options: AppendOptions = {}): Promise<Appended> {
+    return appendOne(this.#nodes, log, data, options);
   }
 
   /**
    * Appends entries in their order, and returns an outcome for each. All are checked before any is sent. They then travel
-   * in batches of up to 256, between which entries of other writers may come. No entry gets into the log without all
-   * before it, except after a conflict with an append that the node does not know yet. This needs a node of 0.6.0.
+   * in batches of up to 4,096, each of which is proven like one append. Entries of other writers may come between them.
+   * No entry gets into the log without all before it, except after a conflict with an append that the node does not know
+   * yet. This needs a node of 0.6.0.
    * @throws `IncompleteAppendError`, which has the outcomes too
    */
   appendAll(log: string, entries: Iterable<NewEntry>, options: AppendAllOptions = {}): Promise<AppendOutcome[]> {
@@ -207,10 +170,11 @@ export class Client {
 
   /**
    * Reads consecutive entries of the log `MEMBER/NAME` or `@NAME`. There are none only if it ends before the first one.
-   * With `verify`, the result has the proven `block`.
+   * If it is verified, the result has the proven `block`.
    * @throws `HistoryChangedError`, `BehindPositionError`, `TrimmedError` or `ReceiptRefusedError`
    */
   async readLog(log: string, options: ReadLogOptions): Promise<LogRange & { block?: Header }> {
+    checkOptions(options);
     return readPage(this.#nodes, log, givenPosition(options), options);
   }
 
@@ -220,31 +184,33 @@ export class Client {
    * transient one only after `retryMillis`, and no `BehindPositionError`.
    */
   followLog(log: string, options: FollowLogOptions): AsyncGenerator<LogEntry, void> {
-    const nodes = this.#nodes;
-    return follow(
-      (after, waitMillis, limit) => readPage(nodes, log, after, { ...options, waitMillis, limit }),
-      nodes.timeoutMillis,
-      options,
-    );
+    return follow(this.#nodes, log, options);
+  }
+
+  /** The bounds, members and retention time of a log, **without proof**. This needs a node of 0.5.0. */
+  async logTerms(log: string, options: Omit<ReceiptOptions, "pin"> = {}): Promise<LogTerms> {
+    requireLogName(log);
+    checkOptions(options);
+    const { minHeight, consistency, signal } = options;
+    const params = { log, minHeight, consistency };
+    return withFailover(this.#nodes, { method: "log.get", params, result: logTerms, signal });
   }
 
   /**
    * The index of the entry that a member has appended with an id, or nothing. Pass it to {@link readLog} for the entry,
-   * or to {@link receipt} for its receipt. With `verify`, either result is proven. This needs a node of 0.6.0.
+   * or to {@link receipt} for its receipt. With a genesis, either result is proven. This needs a node of 0.6.0.
    * @throws `ReceiptRefusedError`
    */
   async findInLog(log: string, id: string, options: FindOptions): Promise<bigint | undefined> {
-    const { member, verify, minHeight, consistency, signal } = options;
+    checkOptions(options);
+    const { member, minHeight, consistency, signal } = options;
     requireLogName(log);
     requireText("the id", id);
     requireText("the member", member);
-    wellFormed(!member.includes("/"), "the name of a member has no slash");
+    const verify = trustOf(this.#nodes, options);
     if (verify !== undefined) {
-      const row = { table: "log/ids", key: `${log}/${member}/${id}` };
-      const { entry } = await this.#proven(verify.genesis, row, { ...options, ...verify }, (receipt) =>
-        verifyEntry(verify.genesis, receipt, { ...row, schema: PositionSchema }, verify.pin),
-      );
-      if (entry) return entry.index;
+      const index = await proveIndexOf(this.#nodes, { log, member, id }, { ...verify, minHeight, consistency, signal });
+      if (index !== undefined) return index;
     }
     // Even after a proof of absence, because the node refuses a misspelt log or member.
     const params = { log, id, member, minHeight, consistency };
@@ -261,8 +227,16 @@ export class Client {
     return new Subscription(this.#nodes, filter, options).events();
   }
 
-  #status(method: string, params: JsonObject, options: WaitOptions): Promise<Submission> {
+  async #request<T>(call: Call<T>, options: CallOptions): Promise<T> {
+    checkOptions(options);
+    return withFailover(this.#nodes, { ...call, signal: options.signal });
+  }
+
+  #status(method: string, paramsFor: (waitMillis: number) => JsonObject, options: WaitOptions): Promise<Submission> {
+    checkOptions(options);
+    const { waitMillis = DEFAULT_WAIT_MILLIS, signal } = options;
     const isInconclusive = ({ status }: Submission) => ["pending", "pruned", "unknown"].includes(status);
-    return withFailover(this.#nodes, { method, params, result: submission, isInconclusive, ...options });
+    const params = paramsFor(waitMillis);
+    return withFailover(this.#nodes, { method, params, result: submission, isInconclusive, waitMillis, signal });
   }
 }

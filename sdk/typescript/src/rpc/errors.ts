@@ -59,6 +59,9 @@ export abstract class RequestError extends QuorateError {
 
   /** With `outcomeUnknown`, the member at whose nodes an append with an id can be repeated, if the client has asked. */
   signedBy?: string;
+
+  /** The URL of the node that was tried. */
+  node?: string;
 }
 
 /** The node answered with an error. Match on `code` and `data.code`; messages may change. */
@@ -78,12 +81,13 @@ export class RpcError extends RequestError {
 /** The entry that a read asked for was deleted. Unless the read is verified, this is only the node's word. */
 export class TrimmedError extends RpcError {
   constructor(
-    { code, message, data }: RpcError,
+    { code, message, data, node }: RpcError,
     /** The index at which the log now begins. */
     readonly oldest: bigint,
   ) {
     super(code, "", data);
     this.message = message;
+    this.node = node;
   }
 }
 
@@ -100,10 +104,27 @@ export class BehindPositionError extends RequestError {
   }
 }
 
-/** No usable answer arrived. Unless it was `denied`, the request may have taken effect. */
+/** A node has answered an append, but no node has proven that answer. `cause` says why. The outcome is unknown. */
+export class UnprovenAppendError extends RequestError {
+  override name = "UnprovenAppendError";
+  readonly transient: boolean;
+  override outcomeUnknown = true;
+  constructor(cause: QuorateError & { node?: string }, signedBy: string | undefined) {
+    super(`the outcome of the append is not proven: ${cause.message}`, { cause });
+    this.transient = cause instanceof RequestError && cause.transient;
+    this.signedBy = signedBy;
+    this.node = cause.node;
+  }
+}
+
+/** No usable answer arrived. Unless it was `denied` or `unsent`, the request may have taken effect. */
 export class TransportError extends RequestError {
   override name = "TransportError";
   readonly transient: boolean;
+  /** Whether the URL is probably wrong: no node has ever answered this client, and none is at this address. */
+  misdirected = false;
+  /** Whether this attempt has certainly reached no node. */
+  unsent = false;
   constructor(
     readonly kind: "unavailable" | "timeout" | "denied" | "malformed",
     message: string,

@@ -4,9 +4,9 @@ import type { JsonObject } from "../json.js";
 import { anyObject, openObject, optional, text, type Shape } from "../shape.js";
 import { RequestError, RpcCode, RpcError, TransportError } from "./errors.js";
 import { METHOD_KINDS } from "./kinds.js";
-import type { Nodes } from "./nodes.js";
+import { blame, type Endpoint, type Nodes } from "./nodes.js";
 import { pause } from "./outage.js";
-import { newRequestId, post, readAnswer, writeRequest, type Endpoint } from "./transport.js";
+import { newRequestId, post, readAnswer, writeRequest } from "./transport.js";
 
 /** How a request moves between the nodes. */
 interface Policy<T> {
@@ -18,6 +18,12 @@ interface Policy<T> {
   isOncePerMember?: boolean;
   /** With `isOncePerMember`, the only member whose nodes may get the write. */
   member?: string;
+  /** With `isOncePerMember`, whether to ask for the member even if there is no other node. */
+  needsMember?: boolean;
+  /** Whether the preferred node has just had a write finalized, and so is not stale. */
+  isFresh?: boolean;
+  /** Called for each attempt at a write that has failed, and may have taken effect. */
+  onAmbiguous?: () => void;
   /** In a verified read, whether an error rests on a receipt. Any other is only one node's word, so the next is asked. */
   isProven?: (error: RequestError) => boolean;
   /** The error to report when every node has failed; default {@link mostHopeful}. */
@@ -39,10 +45,21 @@ const IDENTITY = { method: "system.identity", params: {}, result: openObject({ m
 /** The pause before a node that lags is asked again. */
 const LAG_PAUSE_MILLIS = 250;
 
-export function withFailover<T>(nodes: Nodes, call: Call<T>): Promise<T> {
+export async function withFailover<T>(nodes: Nodes, call: Call<T>): Promise<T> {
+  return (await withMember(nodes, call)).result;
+}
+
+/** Like {@link withFailover}, and gives the member of the node that has answered, if that is known. */
+export function withMember<T>(nodes: Nodes, call: Call<T>): Promise<{ result: T; member?: string }> {
   // A verified read needs to name no chain, because its receipt shows it.
   const chainId = isReading(call.method) ? undefined : nodes.verifiedChainId;
-  return tryNodes(nodes, call, (node) => exchange({ ...node, chainId: node.chainId ?? chainId }, call));
+  const isInconclusive = ({ result }: { result: T }) => call.isInconclusive?.(result) ?? false;
+  return tryNodes(nodes, { ...call, isInconclusive }, async (node) => {
+    return {
+      result: await exchange({ ...node, chainId: node.chainId ?? chainId }, call),
+      member: nodes.members.get(node),
+    };
+  });
 }
 
 function isReading(method: string): boolean {
@@ -62,7 +79,8 @@ export async function tryNodes<T>(nodes: Nodes, policy: Policy<T>, ask: (node: E
   // A stale node would accept a write and never finalize it, and would report an old head.
   const needsProbe = !isRead || method === "chain.head";
   const candidates = [...nodes.inFailoverOrder()];
-  const needsMember = policy.isOncePerMember && (candidates.length > 1 || policy.member !== undefined);
+  const needsMember =
+    policy.isOncePerMember && (candidates.length > 1 || policy.member !== undefined || policy.needsMember);
   const began = performance.now();
   const failures: RequestError[] = [];
   // A later node's refusal must not hide that an earlier node may have accepted the transaction.
@@ -79,7 +97,8 @@ export async function tryNodes<T>(nodes: Nodes, policy: Policy<T>, ask: (node: E
       // The node may be gone by the time that its member matters.
       if (needsMember) member = await memberOf(nodes, node, signal);
       if (signedBy !== undefined && member !== signedBy) continue;
-      if (needsProbe && node !== candidates.at(-1)) await exchange(node, { ...PROBE, signal });
+      const isFresh = policy.isFresh && attempt === 0;
+      if (needsProbe && !isFresh && node !== candidates.at(-1)) await exchange(node, { ...PROBE, signal });
       sent = true;
       const result = await ask(node);
       nodes.prefer(node);
@@ -87,11 +106,12 @@ export async function tryNodes<T>(nodes: Nodes, policy: Policy<T>, ask: (node: E
       return result;
     } catch (error) {
       if (error instanceof ReceiptRefusedError) {
-        refusal ??= error;
+        refusal ??= blame(error, node);
         nodes.avoid(node);
         continue;
       }
       if (!(error instanceof RequestError)) throw error;
+      blame(error, node);
       if (sent && !isNodeSpecific(error) && isProven(error)) throw ambiguous ?? error;
       nodes.avoid(node);
       if (isLagRefusal(error) && performance.now() - began < node.timeoutMillis) {
@@ -101,6 +121,7 @@ export async function tryNodes<T>(nodes: Nodes, policy: Policy<T>, ask: (node: E
       if (sent && !isRead && mayHaveTakenEffect(error)) {
         error.outcomeUnknown = true;
         ambiguous = error;
+        policy.onAmbiguous?.();
         signedBy = error.signedBy = member;
       }
       if (sent && !isRepeatable && member === undefined) throw error;
@@ -129,9 +150,20 @@ async function memberOf(nodes: Nodes, node: Endpoint, signal?: AbortSignal): Pro
 
 /** The error to report when every node has failed. It is transient if any node may still recover. */
 export function mostHopeful(failures: RequestError[]): RequestError {
-  const transient = failures.filter((failure) => failure.transient);
+  const telling = failures.filter((failure) => !isMisdirected(failure));
+  if (telling.length === 0) {
+    const first = failures.find((failure) => failure.transient) ?? failures[0]!;
+    first.message = failures.map(({ message }) => message).join("; ");
+    return first;
+  }
+  const transient = telling.filter((failure) => failure.transient);
   // What a node says explains more than a lost connection.
-  return transient.find((failure) => failure instanceof RpcError) ?? transient[0] ?? failures[0]!;
+  return transient.find((failure) => failure instanceof RpcError) ?? transient[0] ?? telling[0]!;
+}
+
+/** {@link mostHopeful} gives such an error only if all nodes had one. */
+export function isMisdirected(error: unknown): boolean {
+  return error instanceof TransportError && error.misdirected;
 }
 
 export async function exchange<T>(node: Endpoint, call: Call<T>): Promise<T> {
@@ -139,14 +171,16 @@ export async function exchange<T>(node: Endpoint, call: Call<T>): Promise<T> {
   const timeoutMillis = node.timeoutMillis + waitMillis;
   const id = newRequestId();
   const answer = await post({ ...node, timeoutMillis }, writeRequest(id, method, params), signal);
-  return readAnswer(answer, id, openObject({ result })).result;
+  return readAnswer(node, answer, id, openObject({ result })).result;
 }
 
 function isNodeSpecific(error: RequestError): boolean {
   if (!(error instanceof RpcError)) return true;
   if (error.code === RpcCode.CHAIN_MISMATCH) return true;
-  // A member's storage budget is part of the state, and so the same at all nodes.
-  return error.code === RpcCode.INTERNAL_ERROR || (error.transient && error.data.code !== "BUDGET_EXHAUSTED");
+  // A member's storage budget and an overload of the chain are the same at all nodes.
+  const { code, retryAfterMillis } = error.data;
+  const isOfChain = code === "BUDGET_EXHAUSTED" || (code === "MEMPOOL_FULL" && retryAfterMillis !== undefined);
+  return error.code === RpcCode.INTERNAL_ERROR || (error.transient && !isOfChain);
 }
 
 /** Whether the node is catching up, and has sent nothing. See consistency.md, A node that lags. */
@@ -156,7 +190,7 @@ function isLagRefusal(error: RequestError): boolean {
 }
 
 function mayHaveTakenEffect(error: RequestError): boolean {
-  if (error instanceof TransportError) return error.kind !== "denied";
+  if (error instanceof TransportError) return error.kind !== "denied" && !error.unsent;
   if (!(error instanceof RpcError)) return true;
   if (error.code === RpcCode.TRANSACTION_REFUSED || error.code === RpcCode.CHAIN_MISMATCH) return false;
   const isTurnedAway = error.code === RpcCode.OVERLOADED || error.data.lagging === true;

@@ -1,11 +1,14 @@
-import { requireBigInt } from "../arguments.js";
 import { wellFormed } from "../errors.js";
 import { parsePosition, type LogPosition } from "../position.js";
-import type { LogEntry, LogRange } from "../receipt/range.js";
+import { MAX_RECEIPT_ENTRIES, type LogEntry, type LogRange } from "../receipt/range.js";
+import { checkOptions } from "./check-options.js";
 import { BehindPositionError, RequestError, RpcError, TransportError, TrimmedError } from "./errors.js";
-import { BEYOND_THE_END } from "./log-read.js";
+import { isMisdirected } from "./failover.js";
+import { BEYOND_THE_END, MAX_READ_ENTRIES, readPage } from "./log-read.js";
+import type { Nodes } from "./nodes.js";
 import type { FollowLogOptions, ReadLogOptions } from "./options.js";
 import { FIRST_PAUSE_MILLIS, Outage, pause } from "./outage.js";
+import { trustOf } from "./proving.js";
 
 /** Without a position, it begins with the oldest entry. */
 type Read = (after: LogPosition | undefined, waitMillis: number) => Promise<LogRange>;
@@ -17,18 +20,16 @@ const WAIT_MILLIS = 10_000;
 export function givenPosition({ fromIndex, after }: Pick<ReadLogOptions, "fromIndex" | "after">): LogPosition {
   wellFormed((fromIndex === undefined) !== (after === undefined), "pass either fromIndex or after");
   if (after !== undefined) return parsePosition(after);
-  requireBigInt("fromIndex", fromIndex);
-  return { index: fromIndex - 1n };
+  return { index: fromIndex! - 1n };
 }
 
 /** Repeats a read that waits for entries. After the first entry, only an entry moves the position. */
-export async function* follow(
-  readOnce: ReadAtMost,
-  timeoutMillis: number,
-  options: FollowLogOptions,
-): AsyncGenerator<LogEntry, void> {
+export async function* follow(nodes: Nodes, log: string, options: FollowLogOptions): AsyncGenerator<LogEntry, void> {
   requireOptions(options);
-  const read = retrying(fittingTheLink(readOnce, timeoutMillis, options), options);
+  const { limit: max = trustOf(nodes, options) ? MAX_RECEIPT_ENTRIES : MAX_READ_ENTRIES } = options;
+  const readOnce: ReadAtMost = (after, waitMillis, limit) =>
+    readPage(nodes, log, after, { ...options, waitMillis, limit });
+  const read = retrying(fittingTheLink(readOnce, nodes.timeoutMillis, max), options);
   let { position, page } = await firstPage(read, options);
   while (true) {
     for (const entry of page.entries) {
@@ -36,18 +37,18 @@ export async function* follow(
       position = { chainId: page.chainId, index: entry.index, hash: entry.hash.slice() };
       yield entry;
     }
-    page = await read(position, WAIT_MILLIS);
+    // A verified read that waits takes a second round trip.
+    page = await read(position, position.index < page.newest ? 0 : WAIT_MILLIS);
     // A node that does not wait must not keep this loop busy.
     if (page.entries.length === 0) await pause(FIRST_PAUSE_MILLIS, options.signal);
   }
 }
 
-function requireOptions({ fromIndex, after, from, last, retryMillis = 0 }: FollowLogOptions): void {
+function requireOptions(options: FollowLogOptions): void {
+  checkOptions(options);
+  const { fromIndex, after, from, last } = options;
   const starts = [fromIndex, after, from, last].filter((start) => start !== undefined);
   wellFormed(starts.length === 1, "pass exactly one of fromIndex, after, from and last");
-  wellFormed(from === undefined || from === "oldest" || from === "now", 'from must be "oldest" or "now"');
-  wellFormed(last === undefined || (Number.isInteger(last) && last >= 0), "last must be a whole number of at least 0");
-  wellFormed(retryMillis >= 0, "retryMillis must be at least 0");
 }
 
 /** Does not wait for an entry, so that a position of another history is refused at once. */
@@ -89,7 +90,7 @@ async function oldestPage(read: Read): Promise<LogRange> {
 }
 
 /** consistency.md, Slow links. Only the timeout of a single entry counts as an outage. */
-function fittingTheLink(read: ReadAtMost, timeoutMillis: number, { limit: max = 1000 }: FollowLogOptions): Read {
+function fittingTheLink(read: ReadAtMost, timeoutMillis: number, max: number): Read {
   let limit = max;
   return async (after, waitMillis) => {
     while (true) {
@@ -121,7 +122,8 @@ function retrying(read: Read, { retryMillis = 60_000, onBehind = warn, signal }:
           await lag.pause(signal);
         } else {
           outage ??= new Outage();
-          if (!(error instanceof RequestError && error.transient) || outage.hasLasted(retryMillis)) throw error;
+          const isOutage = error instanceof RequestError && error.transient && !isMisdirected(error);
+          if (!isOutage || outage.hasLasted(retryMillis)) throw error;
           await outage.pause(signal);
         }
       }

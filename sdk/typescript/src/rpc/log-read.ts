@@ -1,20 +1,19 @@
 // One page of a log, which must continue a position (log.md, Positions).
+import { requireInteger } from "../arguments.js";
 import { equal } from "../bytes.js";
 import type { Header } from "../consensus.js";
 import { check, HistoryChangedError, otherChain, ReceiptRefusedError } from "../errors.js";
-import { requireGenesis } from "../genesis.js";
 import type { LogPosition } from "../position.js";
 import { verifyLog } from "../receipt/answers.js";
 import { requireRangeQuery, type LogRange, type OpenRangeQuery } from "../receipt/range.js";
 import { OTHER_CHAIN } from "../receipt/verify.js";
-import { bytes, openObject } from "../shape.js";
 import { BehindPositionError, RequestError, RpcError, TransportError, TrimmedError } from "./errors.js";
 import { exchange, mostHopeful, tryNodes } from "./failover.js";
 import { chainOfError, rangeFor } from "./logs.js";
-import type { Nodes } from "./nodes.js";
+import type { Endpoint, Nodes } from "./nodes.js";
 import type { ReadLogOptions } from "./options.js";
+import { receiptCall, trustOf, type Trust } from "./proving.js";
 import { recencyCheck } from "./recency.js";
-import type { Endpoint } from "./transport.js";
 
 type Options = Omit<ReadLogOptions, "fromIndex" | "after">;
 type Page = LogRange & { block?: Header };
@@ -24,19 +23,21 @@ class ForeignNodeError extends RequestError {
   readonly transient = false;
 }
 
+/** The most that `log.read` gives. */
+export const MAX_READ_ENTRIES = 1000;
+
 /** A read from here has no entries, and so only states or proves the bounds of the log. */
 export const BEYOND_THE_END = { index: 2n ** 52n };
 
 /** @param after - nothing, to begin with the oldest entry that the log has when the request arrives */
 export async function readPage(nodes: Nodes, log: string, after: LogPosition | undefined, options: Options) {
-  const { limit = 1000, verify, signal } = options;
+  const { limit = MAX_READ_ENTRIES, waitMillis = 0, signal } = options;
+  const verify = trustOf(nodes, options);
   const query = { log, fromIndex: after && after.index + 1n, limit };
   requireRangeQuery(query);
-  if (verify !== undefined) {
-    requireGenesis(verify.genesis);
-    requireChain(after, verify.genesis.chainId, "the genesis file");
-    nodes.verifiedChainId = verify.genesis.chainId;
-  }
+  requireInteger("waitMillis", waitMillis, 0, 30_000);
+  if (verify) requireChain(after, verify.genesis.chainId, "the genesis file");
+  else requireInteger("the limit of an unverified read", limit, 1, MAX_READ_ENTRIES);
   const read = verify === undefined ? believing(query, after, options) : verifying(query, verify, options);
   const isProven = verify && isTrimmed;
   try {
@@ -70,15 +71,13 @@ function believing(query: OpenRangeQuery, after: LogPosition | undefined, option
   };
 }
 
-function verifying(query: OpenRangeQuery, verify: Required<Options>["verify"], options: Options) {
+function verifying(query: OpenRangeQuery, verify: Trust, options: Options) {
   const { genesis, pin, maxAgeMillis } = verify;
-  const { waitMillis = 0, minHeight, consistency, signal } = options;
+  const { waitMillis = 0, minHeight } = options;
   const requireRecent = recencyCheck(minHeight, maxAgeMillis);
 
   async function prove(node: Endpoint, wanted: OpenRangeQuery): Promise<Page> {
-    const params = { ...wanted, from: pin?.height, minHeight, consistency };
-    const call = { method: "chain.receipt", params, result: openObject({ receipt: bytes }), signal };
-    const page = verifyLog(genesis, (await exchange(node, call)).receipt, wanted, pin);
+    const page = verifyLog(genesis, await exchange(node, receiptCall(wanted, { ...options, pin })), wanted, pin);
     requireRecent(page.block);
     return page;
   }
@@ -137,7 +136,9 @@ function requireContinuation({ index, hash }: LogPosition, page: LogRange, { url
 }
 
 function mostTelling(failures: RequestError[]): Error {
-  const answered = failures.filter((failure) => !(failure instanceof TransportError && failure.transient));
+  const answered = failures.filter(
+    (failure) => !(failure instanceof TransportError && (failure.transient || failure.misdirected)),
+  );
   const [first] = answered;
   if (first && answered.every((failure) => failure instanceof ForeignNodeError)) {
     return new HistoryChangedError(first.message, { cause: first.cause });

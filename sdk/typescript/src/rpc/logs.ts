@@ -3,7 +3,20 @@ import { bytesOf, fromHex } from "../bytes.js";
 import type { JsonObject } from "../json.js";
 import { positionText } from "../position.js";
 import { answers, type LogRange, type OpenRangeQuery } from "../receipt/range.js";
-import { boolean, bytes, hex32, list, map, oneOf, openObject, optional, text, uint63, type Shape } from "../shape.js";
+import {
+  boolean,
+  bytes,
+  hex32,
+  list,
+  map,
+  oneOf,
+  openObject,
+  optional,
+  text,
+  uint63,
+  withDefault,
+  type Shape,
+} from "../shape.js";
 import { RpcError, TransportError } from "./errors.js";
 
 /**
@@ -34,6 +47,37 @@ export const appended: Shape<Appended> = (json, path) => {
   if (outcome === "unmet") return { outcome, ...rest, ...openObject({ nextIndex: uint63 })(json, path) };
   return { outcome, ...rest, ...openObject({ index: uint63 })(json, path) };
 };
+
+/** What a node says about a log (log.md, Terms). Nothing proves it. */
+export interface LogTerms {
+  oldest: bigint;
+  newest: bigint;
+  /** The members that may append. */
+  members: string[];
+  /** For how long nobody may delete a new entry. */
+  retentionMillis?: bigint;
+  /** Whether the chain deletes entries after that time. */
+  expire: boolean;
+  /** For the option `ifRevision`. Only an own log that was shared has one. */
+  revision?: bigint;
+  /** A time until which earlier terms keep new entries too. */
+  keptUntilMillis?: bigint;
+}
+
+export const logTerms: Shape<LogTerms> = map(
+  openObject({
+    log: openObject({
+      oldest: uint63,
+      newest: uint63,
+      members: list(text),
+      retentionMillis: optional(uint63),
+      expire: withDefault(boolean, false),
+      revision: optional(uint63),
+      keptUntilMillis: optional(uint63),
+    }),
+  }),
+  ({ log }) => log,
+);
 
 const runningHash = map(hex32, fromHex);
 

@@ -1,6 +1,31 @@
 import { requireText, requireType } from "../arguments.js";
 import { FormatError, wellFormed } from "../errors.js";
-import type { Endpoint } from "./transport.js";
+import type { Genesis } from "../genesis.js";
+
+export interface Endpoint {
+  url: URL;
+  token?: string;
+  timeoutMillis: number;
+  /** The only chain whose nodes may execute a request. */
+  chainId?: string;
+  /** Asks for each value only once. */
+  lean?: boolean;
+  /** Whether any node has ever answered the client. All its endpoints share this object. */
+  contact: { hasAnswered: boolean };
+}
+
+/** The URL without its query, which may contain a secret. */
+export function nameOf({ url }: Endpoint): string {
+  return url.origin + url.pathname;
+}
+
+/** Makes an error say which node was tried. */
+export function blame<E extends Error & { node?: string }>(error: E, endpoint: Endpoint): E {
+  if (error.node !== undefined) return error;
+  error.node = nameOf(endpoint);
+  error.message += ` (at ${error.node})`;
+  return error;
+}
 
 /** A node's RPC URL, alone or with a token of that node. Beyond loopback, send a token only over HTTPS. */
 export type NodeAddress = string | { url: string; token?: string };
@@ -21,17 +46,19 @@ export class Nodes {
     addresses: readonly NodeAddress[],
     token: string | undefined,
     readonly timeoutMillis: number,
-    chainId?: string,
+    readonly genesis?: Genesis,
   ) {
     wellFormed(addresses.length > 0, "a client needs at least one node");
     // The operator of one node could use the token at the other.
     wellFormed(!token || addresses.length === 1, "a token is for one node: pass each node as { url, token }");
+    const contact = { hasAnswered: false };
     this.#endpoints = addresses.map((address) => {
       const node = typeof address === "string" ? { url: address } : address;
       requireType(typeof node?.url === "string", "a node", node, "its URL as a string, or { url, token }");
       const secret = node.token ?? token;
       if (secret !== undefined) requireText("the token", secret);
-      return { url: parseUrl(node.url), token: secret?.trim(), timeoutMillis, chainId };
+      wellFormed(/^[ -~]*$/.test(secret?.trim() ?? ""), "a token is one line of ASCII: pass the content of its file");
+      return { url: parseUrl(node.url), token: secret?.trim(), timeoutMillis, chainId: genesis?.chainId, contact };
     });
   }
 
@@ -54,12 +81,14 @@ export class Nodes {
 function parseUrl(text: string): URL {
   wellFormed(/^https?:\/\//.test(text), "a node's URL must begin with http:// or https://");
   wellFormed(!/,\s*https?:\/\//.test(text), "pass several nodes as an array, not as one string");
+  const malformed = "a node's URL is malformed: write it as http://HOST:PORT, with a port from 1 to 65535";
   let url;
   try {
     url = new URL(text);
   } catch {
-    throw new FormatError("a node's URL is malformed: write it as http://HOST:PORT");
+    throw new FormatError(malformed);
   }
+  wellFormed(url.port !== "0", malformed);
   wellFormed(!url.username && !url.password, "a node's URL cannot contain a user or password: pass a token instead");
   return url;
 }

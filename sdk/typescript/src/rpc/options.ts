@@ -7,7 +7,8 @@ import type { BehindPositionError } from "./errors.js";
 export interface ClientOptions {
   /**
    * The chain of the nodes. Every call names it, and a node of another chain refuses with `CHAIN_MISMATCH` before it does
-   * anything. Without it, writes name the chain of the client's latest verified read, if there was one.
+   * anything. Appends, reads and searches of logs are proven against it, unless a call has `verify: false`.
+   * Without it, writes name the chain of the client's latest verified read, if there was one.
    */
   genesis?: Genesis;
   /** The RPC token of the only node. With several nodes, pass each as `{ url, token }`. */
@@ -47,8 +48,17 @@ export interface ReceiptOptions extends CallOptions {
   consistency?: "bounded" | "stale" | "linearizable";
 }
 
+/** Options of the calls on logs that can be proven. */
+export interface VerifyOptions {
+  /**
+   * Proves every answer, also an empty one, as `Client.getVerified` does. That is the default if the client has a
+   * genesis, which then need not be repeated here. Otherwise, or with `false`, the node is trusted.
+   */
+  verify?: false | ({ genesis?: Genesis } & Pick<VerifiedReadOptions, "pin" | "maxAgeMillis">);
+}
+
 /** Options of `Client.appendLog`. */
-export interface AppendOptions extends CallOptions {
+export interface AppendOptions extends CallOptions, VerifyOptions {
   /** 1 to 64 bytes that make it safe to repeat the call, at any node of the same member. */
   id?: string;
   /** Append only if the entry gets this index. */
@@ -72,17 +82,18 @@ export interface FindOptions extends Pick<ReadLogOptions, "verify" | "minHeight"
 }
 
 /** Options of `Client.readLog`. Pass either `fromIndex` or `after`. */
-export interface ReadLogOptions extends Omit<ReceiptOptions, "pin"> {
+export interface ReadLogOptions extends Omit<ReceiptOptions, "pin">, VerifyOptions {
   /** The first index, from 1. */
   fromIndex?: bigint;
   /** The `position` of the last entry that you have processed. Of a bare `INDEX`, nothing is checked. */
   after?: string;
-  /** How many entries one request fetches, from 1 to the default of 1,000; fewer if they are large. */
+  /**
+   * How many entries one request fetches; fewer if they are large. It is at most 8,192 in a verified read, and otherwise
+   * at most 1,000. The default is 1,000, and for a follower the maximum.
+   */
   limit?: number;
   /** How long the node waits for the first entry, at most 30,000; default 0. */
   waitMillis?: number;
-  /** Proves every answer, also an empty one, as `Client.getVerified` does. Without it, the node is trusted. */
-  verify?: { genesis: Genesis } & Pick<VerifiedReadOptions, "pin" | "maxAgeMillis">;
 }
 
 /** Options of `Client.followLog`. Pass exactly one of `fromIndex`, `after`, `from` and `last`. */

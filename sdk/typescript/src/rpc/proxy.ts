@@ -1,9 +1,7 @@
-// Outgoing proxies in Node.js, whose fetch and WebSocket ignore them (rpc-access.md, Outgoing proxy). A browser applies
-// its own settings, so its build has scripts/no-proxy.mjs in place of this file.
-import { request, type IncomingMessage, type RequestOptions } from "node:http";
+// Outgoing proxies in Node.js (rpc-access.md, Outgoing proxy).
+import { request, type RequestOptions } from "node:http";
 import { BlockList, isIP, type Socket } from "node:net";
 import { connect } from "node:tls";
-import NodeWebSocket from "ws";
 import { TransportError } from "./errors.js";
 
 /** A proxy would connect to its own machine, and would see the operator's token. */
@@ -16,16 +14,33 @@ const DEFAULT_PORT = "1080";
 export function proxyFor(url: URL, environment = process.env): HttpProxy | undefined {
   const nameOf = (lower: string) => [lower, lower.toUpperCase()].find((name) => environment[name]?.trim());
   const variable = nameOf(`${url.protocol.slice(0, -1)}_proxy`);
-  if (!variable || isListed(url.hostname, environment[nameOf("no_proxy") ?? "no_proxy"] ?? "")) return undefined;
+  if (!variable || isListed(url, environment[nameOf("no_proxy") ?? "no_proxy"] ?? "")) return undefined;
   return new HttpProxy(variable, environment[variable]!.trim(), url);
 }
 
-function isListed(hostname: string, list: string): boolean {
-  const host = normalized(hostname);
-  return `${THIS_MACHINE},${list}`
-    .split(/[,\s]+/)
-    .map(normalized)
-    .some((entry) => entry === "*" || (isIP(host) ? isInRange(host, entry) : `.${host}`.endsWith(`.${entry}`)));
+function isListed(url: URL, list: string): boolean {
+  const host = normalized(url.hostname);
+  const names = (entry: string) =>
+    entry === "*" || (isIP(host) ? isInRange(host, entry) : `.${host}`.endsWith(`.${entry}`));
+  const entries = `${THIS_MACHINE},${list}`.split(/[,\s]+/);
+  if (entries.map(normalized).some(names)) return true;
+  // To ignore such an entry would send the token to a proxy that the user wanted to bypass.
+  const ownPort = new RegExp(`:${portOf(url)}$`);
+  const meant = entries.find((entry) => {
+    const [base = "", prefix] = normalized(entry.replace(/^https?:\/\/|\/$/g, "").replace(ownPort, "")).split("/");
+    return prefix === undefined ? names(base) : isIP(host) && isIP(base) === isIP(host) && !isPrefixOf(base, prefix);
+  });
+  if (meant === undefined) return false;
+  const remedy = "write a name, an address or a range such as 10.0.0.0/8, without a scheme or port";
+  throw new TransportError("denied", `NO_PROXY cannot have the entry ${meant}: ${remedy}`);
+}
+
+function portOf({ port, protocol }: URL): string {
+  return port || (protocol === "https:" ? "443" : "80");
+}
+
+function isPrefixOf(address: string, prefix: string): boolean {
+  return /^\d+$/.test(prefix) && Number(prefix) <= (isIP(address) === 4 ? 32 : 128);
 }
 
 function normalized(host: string): string {
@@ -35,7 +50,7 @@ function normalized(host: string): string {
 function isInRange(address: string, range: string): boolean {
   const [family, bits] = isIP(address) === 4 ? (["ipv4", 32] as const) : (["ipv6", 128] as const);
   const [base = "", prefix = String(bits)] = range.split("/");
-  if (isIP(base) !== isIP(address) || !/^\d+$/.test(prefix) || Number(prefix) > bits) return false;
+  if (isIP(base) !== isIP(address) || !isPrefixOf(base, prefix)) return false;
   const subnet = new BlockList();
   subnet.addSubnet(base, Number(prefix), family);
   return subnet.check(address, family);
@@ -51,11 +66,15 @@ class HttpProxy {
 
   constructor(variable: string, value: string, url: URL) {
     const [, user, host, port = DEFAULT_PORT] = VALUE.exec(value) ?? [];
+    const form = "http://[USER:PASSWORD@]HOST:PORT";
     const unusable = new TransportError(
       "denied",
-      `${variable} does not have the form http://[USER:PASSWORD@]HOST:PORT`,
+      /^(socks\w*|https):/i.test(value)
+        ? `${variable} names a SOCKS or TLS proxy, which is not supported: use ${form}, or add the node's host to NO_PROXY`
+        : `${variable} does not have the form ${form}`,
     );
-    if (!host || Number(port) > 65_535) throw unusable;
+    if (!host || (host.startsWith("[") && !isIP(normalized(host)))) throw unusable;
+    if (Number(port) < 1 || Number(port) > 65_535) throw unusable;
     try {
       const pair = user && decodeURIComponent(user.includes(":") ? user : `${user}:`);
       if (pair) this.#credentials["Proxy-Authorization"] = `Basic ${Buffer.from(pair).toString("base64")}`;
@@ -68,31 +87,16 @@ class HttpProxy {
   }
 
   /** The proxy forwards a plain request, and opens a tunnel for TLS. */
-  post(headers: Record<string, string>, body: string, signal: AbortSignal): Promise<IncomingMessage> {
+  route(headers: Record<string, string>, signal: AbortSignal): RequestOptions {
     const { protocol, origin, host, pathname, search } = this.#url;
     const own = { ...headers, Host: host };
-    const route: RequestOptions =
-      protocol === "https:"
-        ? { createConnection: this.#connector(signal), path: pathname + search, headers: own }
-        : {
-            ...this.#address,
-            agent: false,
-            path: origin + pathname + search,
-            headers: { ...own, ...this.#credentials },
-          };
-    return new Promise((resolve, reject) => {
-      request({ ...route, method: "POST", signal }, resolve)
-        .on("error", reject)
-        .end(body);
-    });
+    if (protocol === "https:") return { createConnection: this.tunnel(signal), path: pathname + search, headers: own };
+    const path = origin + pathname + search;
+    return { ...this.#address, agent: false, path, headers: { ...own, ...this.#credentials } };
   }
 
-  /** A WebSocket needs a tunnel even without TLS. The signal ends the attempt to open it. */
-  webSocket(url: string, protocols: string[], signal: AbortSignal): WebSocket {
-    return new NodeWebSocket(url, protocols, { createConnection: this.#connector(signal) as never }) as never;
-  }
-
-  #connector(signal: AbortSignal): RequestOptions["createConnection"] {
+  /** A WebSocket needs it even without TLS. The signal ends the attempt to open it. */
+  tunnel(signal: AbortSignal): RequestOptions["createConnection"] {
     return (_, done) => {
       this.#openTunnel(signal).then(
         (socket) => done(null, socket),
@@ -103,9 +107,9 @@ class HttpProxy {
   }
 
   #openTunnel(signal: AbortSignal): Promise<Socket> {
-    const { protocol, hostname, port } = this.#url;
+    const { protocol, hostname } = this.#url;
     const isTls = protocol === "https:";
-    const target = `${hostname}:${port || (isTls ? 443 : 80)}`;
+    const target = `${hostname}:${portOf(this.#url)}`;
     const headers = { Host: target, ...this.#credentials };
     const host = normalized(hostname);
     return new Promise((resolve, reject) => {
@@ -125,6 +129,6 @@ class HttpProxy {
 
   #failure(kind: TransportError["kind"], problem: string, cause?: unknown): TransportError {
     const remedy = "check the URL and the proxy, or add the node's host to NO_PROXY";
-    return new TransportError(kind, `${this.name} ${problem}: ${remedy}`, { cause });
+    return Object.assign(new TransportError(kind, `${this.name} ${problem}: ${remedy}`, { cause }), { unsent: true });
   }
 }

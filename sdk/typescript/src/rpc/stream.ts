@@ -1,12 +1,13 @@
 // One WebSocket with one subscription (rpc.md, Subscriptions).
 import { base64Encode } from "@bufbuild/protobuf/wire";
-import NodeWebSocket from "ws";
 import { bytesOf } from "../bytes.js";
 import type { JsonObject } from "../json.js";
 import { anyObject, boolean, hex32, openObject, optional, text, uint31, uint63, type Shape } from "../shape.js";
+import { openWebSocket } from "./connection.js";
+import { Diagnosis } from "./diagnosis.js";
 import { TransportError } from "./errors.js";
-import { proxyFor } from "./proxy.js";
-import { newRequestId, readAnswer, through, timedOut, urlOf, writeRequest, type Endpoint } from "./transport.js";
+import type { Endpoint } from "./nodes.js";
+import { newRequestId, readAnswer, urlOf, writeRequest } from "./transport.js";
 
 export type Message =
   | { kind: "accepted"; chainId?: string }
@@ -47,15 +48,13 @@ const incoming: Shape<Message | undefined> = (json, path) => {
  */
 export async function* stream(endpoint: Endpoint, options: StreamOptions): AsyncGenerator<Message, void> {
   const { params, isNew, checkChain, bufferSize, signal } = options;
-  const { url, token, timeoutMillis } = endpoint;
+  const { token, timeoutMillis, contact } = endpoint;
   const requestId = newRequestId();
   const request = writeRequest(requestId, "subscribe", params);
-  // Node.js has a WebSocket of its own only from version 22.
-  const Socket = globalThis.WebSocket ?? NodeWebSocket;
   const protocols = token ? ["quorate", `bearer.${base64Encode(bytesOf(token), "url")}`] : [];
-  const address = urlOf(endpoint).href.replace(/^http/, "ws");
+  const diagnosis = new Diagnosis(endpoint);
   const opening = new AbortController();
-  const socket = proxyFor(url)?.webSocket(address, protocols, opening.signal) ?? new Socket(address, protocols);
+  const socket = openWebSocket(urlOf(endpoint), protocols, opening.signal, (status) => lost(diagnosis.status(status)));
   const buffer: { message: Message; length: number }[] = [];
   let bufferedEvents = 0;
   let bufferedLength = 0;
@@ -65,7 +64,7 @@ export async function* stream(endpoint: Endpoint, options: StreamOptions): Async
 
   function expectMessageWithin(millis: number): void {
     clearTimeout(silence);
-    silence = setTimeout(() => end(timedOut({ ...endpoint, timeoutMillis: millis })), millis);
+    silence = setTimeout(() => end(diagnosis.timeout(millis)), millis);
   }
 
   function end(error?: unknown): void {
@@ -78,8 +77,10 @@ export async function* stream(endpoint: Endpoint, options: StreamOptions): Async
     wake();
   }
 
-  function lost(what: string): void {
-    end(new TransportError("unavailable", `the WebSocket to ${url.host} ${what}${through(url)}`));
+  /** Once a node has answered, even a refusal is transient, so that the subscription outlasts that of a proxy. */
+  function lost(cause: TransportError): void {
+    if (cause.transient || !contact.hasAnswered) return end(cause);
+    end(Object.assign(new TransportError("unavailable", cause.message, { cause }), { node: cause.node }));
   }
 
   function add(message: Message, length: number): void {
@@ -98,17 +99,12 @@ export async function* stream(endpoint: Endpoint, options: StreamOptions): Async
 
   expectMessageWithin(timeoutMillis);
   socket.onopen = () => socket.send(request);
-  socket.onerror = (event) => {
-    const { error } = event as { error?: unknown };
-    // A proxy's refusal is transient too, so that a subscription that was accepted once outlasts it.
-    if (error instanceof TransportError) end(new TransportError("unavailable", error.message, { cause: error }));
-    else lost("failed: check the URL, the token and, in a browser, the node's --rpc-origins");
-  };
-  socket.onclose = ({ code }) => lost(`closed with status ${code}: retry later, or use another node`);
+  socket.onerror = (event) => ending || lost(diagnosis.connection((event as { error?: unknown }).error));
+  socket.onclose = ({ code }) => lost(diagnosis.closed(code));
   socket.onmessage = ({ data }) => {
     expectMessageWithin(PROGRESS_INTERVAL_MILLIS + timeoutMillis);
     try {
-      const message = readAnswer(data, requestId, incoming);
+      const message = readAnswer(endpoint, data, requestId, incoming);
       if (message?.kind === "accepted" && message.chainId) checkChain(message.chainId);
       if (message) add(message, data.length);
     } catch (error) {

@@ -1,14 +1,14 @@
-import { requireBigInt, requireBytes, requireType } from "../arguments.js";
+import { requireBigInt, requireBytes, requireObject, requireText, requireType } from "../arguments.js";
 import { toHex } from "../bytes.js";
 import { HistoryChangedError, otherChain, wellFormed } from "../errors.js";
 import type { JsonObject } from "../json.js";
 import { addressOf } from "../keys.js";
+import { checkOptions } from "./check-options.js";
 import { RequestError, RpcCode, RpcError } from "./errors.js";
 import { mostHopeful } from "./failover.js";
-import type { Nodes } from "./nodes.js";
+import { blame, type Endpoint, type Nodes } from "./nodes.js";
 import { Outage } from "./outage.js";
 import { stream, type Message } from "./stream.js";
-import type { Endpoint } from "./transport.js";
 
 /** Which events to receive: see docs/reference/rpc.md, Subscriptions. `sender` is a public key or its address. */
 export type Filter =
@@ -62,11 +62,13 @@ export class Subscription {
   #outage: Outage | undefined;
 
   constructor(nodes: Nodes, filter: Filter, options: SubscribeOptions) {
+    requireObject("the filter", filter);
+    requireText("the topic", filter.topic);
+    checkOptions(options);
     // That topic resumes at an index, and this class at a height.
     wellFormed((filter.topic as string) !== "log", "subscribe does not support the topic log: use followLog");
-    wellFormed((options.bufferSize ?? 1) >= 1, "bufferSize must be at least 1");
-    wellFormed((options.retryMillis ?? 0) >= 0, "retryMillis must be at least 0");
     if ("sender" in filter) requireBytes("the sender", filter.sender);
+    if ("after" in options) requireObject("after", options.after);
     const { height, index } = "after" in options ? options.after : { height: options.fromHeight, index: -1 };
     requireBigInt("the height at which to begin", height);
     requireType(Number.isInteger(index), "the index of the position", index, "an integer as a number");
@@ -87,12 +89,12 @@ export class Subscription {
         // This node has served the subscription, so the earlier failures of the others may be long past.
         if (!this.#outage) failures.clear();
         this.#outage ??= new Outage();
-        failures.set(node, failure);
+        failures.set(node, blame(failure, node));
       }
       const outage = this.#outage!;
       if (failures.size === this.#nodes.inFailoverOrder().length) {
         const failure = mostHopeful([...failures.values()]);
-        // A WebSocket does not say why it could not connect, so a wrong URL or token would otherwise be retried.
+        // A browser's WebSocket does not say why it could not connect, so a wrong URL or token would otherwise be retried.
         if (!failure.transient || !this.#wasAccepted || outage.hasLasted(retryMillis)) throw failure;
       }
       await outage.pause(signal);

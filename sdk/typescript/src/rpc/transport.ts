@@ -1,19 +1,11 @@
 import { MIB, type Content } from "../bytes.js";
-import { messageOf } from "../errors.js";
+import { messageOf, wellFormed } from "../errors.js";
 import { parseJson, stringifyJson, type JsonObject } from "../json.js";
 import { anyObject, int32, openObject, optional, text, type Shape } from "../shape.js";
+import { send, type Reply } from "./connection.js";
+import { Diagnosis } from "./diagnosis.js";
 import { RequestError, RpcError, TransportError } from "./errors.js";
-import { proxyFor } from "./proxy.js";
-
-export interface Endpoint {
-  url: URL;
-  token?: string;
-  timeoutMillis: number;
-  /** The only chain whose nodes may execute a request. */
-  chainId?: string;
-  /** Asks for each value only once. */
-  lean?: boolean;
-}
+import type { Endpoint } from "./nodes.js";
 
 /** The URL of a request or a WebSocket. See rpc.md, Naming the chain and Lean answers. */
 export function urlOf({ url, chainId, lean }: Endpoint): URL {
@@ -38,15 +30,22 @@ export function writeRequest(id: string, method: string, params: JsonObject): st
 }
 
 /** Reads the answer to a request, or a notification. */
-export function readAnswer<T>(content: Content, requestId: string, shape: Shape<T>): T {
+export function readAnswer<T>(endpoint: Endpoint, content: Content, requestId: string, shape: Shape<T>): T {
+  let json, error;
   try {
-    const json = parseJson(content, MAX_ANSWER_BYTES);
-    // A node that refuses a request without reading it names no id.
-    if ((anyObject(json, "answer").id ?? requestId) !== requestId) {
-      throw new TransportError("malformed", "this answers another request: check any proxy in front of the node");
-    }
-    const { error } = failure(json, "answer");
-    if (error) throw new RpcError(error.code, error.message, error.data);
+    json = anyObject(parseJson(content, MAX_ANSWER_BYTES), "answer");
+    ({ error } = failure(json, "answer"));
+    wellFormed(error || "result" in json || "method" in json, "it has no result");
+  } catch (cause) {
+    throw new Diagnosis(endpoint).noNode(`does not answer in JSON-RPC (${messageOf(cause)})`, cause);
+  }
+  endpoint.contact.hasAnswered = true;
+  // A node that refuses a request without reading it names no id.
+  if ((json.id ?? requestId) !== requestId) {
+    throw new TransportError("malformed", "this answers another request: check any proxy in front of the node");
+  }
+  if (error) throw new RpcError(error.code, error.message, error.data);
+  try {
     return shape(json, "answer");
   } catch (cause) {
     if (cause instanceof RequestError) throw cause;
@@ -54,69 +53,33 @@ export function readAnswer<T>(content: Content, requestId: string, shape: Shape<
   }
 }
 
-export function timedOut({ url, timeoutMillis }: Endpoint): TransportError {
-  const problem = `${url.host} did not answer in ${timeoutMillis} ms`;
-  return new TransportError("timeout", `${problem}: retry, or use another node${through(url)}`);
-}
-
-/** The end of a message about a failure that an outgoing proxy may have caused. */
-export function through(url: URL): string {
-  const proxy = proxyFor(url);
-  return proxy ? `; the connection goes through ${proxy.name}` : "";
-}
-
 export async function post(endpoint: Endpoint, body: string, signal?: AbortSignal): Promise<Uint8Array> {
   signal?.throwIfAborted();
   const { token, timeoutMillis } = endpoint;
   // rpc.md, Timeouts.
   const url = urlOf(endpoint);
-  url.search += `${url.search && "&"}timeoutMillis=${Math.min(Math.ceil(timeoutMillis), Number.MAX_SAFE_INTEGER)}`;
-  const proxy = proxyFor(url);
+  url.search += `${url.search && "&"}timeoutMillis=${Math.ceil(timeoutMillis)}`;
+  const diagnosis = new Diagnosis(endpoint);
   const request = new AbortController();
   const cancel = () => request.abort(signal?.reason);
-  const timer = setTimeout(() => request.abort(timedOut(endpoint)), timeoutMillis);
+  const timer = setTimeout(() => request.abort(diagnosis.timeout(timeoutMillis)), timeoutMillis);
   signal?.addEventListener("abort", cancel);
   try {
     const headers = { "Content-Type": "application/json", ...(token && { Authorization: `Bearer ${token}` }) };
-    if (proxy) {
-      const response = await proxy.post(headers, body, request.signal);
-      requireSuccess(response.statusCode ?? 0, url);
-      const chunks = response[Symbol.asyncIterator]();
-      return await readBounded(() => chunks.next());
-    }
-    const response = await fetch(url, { method: "POST", headers, body, signal: request.signal });
-    requireSuccess(response.status, url);
-    const reader = response.body?.getReader();
-    return await readBounded(async () => reader?.read());
+    const { status, read } = await send(url, headers, body, request.signal);
+    if (status < 200 || status >= 300) throw diagnosis.status(status);
+    return await readBounded(read);
   } catch (cause) {
     request.signal.throwIfAborted();
     request.abort(); // Releases the connection of an unread body.
-    if (cause instanceof TransportError) throw cause;
-    const remedy = "check the URL and, in a browser, the node's --rpc-origins";
-    throw new TransportError("unavailable", `the connection to ${url.host} failed: ${remedy}${through(url)}`, {
-      cause,
-    });
+    throw cause instanceof TransportError ? cause : diagnosis.connection(cause);
   } finally {
     clearTimeout(timer);
     signal?.removeEventListener("abort", cancel);
   }
 }
 
-function requireSuccess(status: number, url: URL): void {
-  if (status >= 200 && status < 300) return;
-  const [kind, remedy] = explain(status);
-  throw new TransportError(kind, `HTTP ${status}: ${remedy}${through(url)}`);
-}
-
-function explain(status: number): [TransportError["kind"], string] {
-  if (status === 401) return ["denied", "pass a valid token of this node"];
-  if (status === 403) return ["denied", "check the node's --rpc-hosts and --rpc-origins"];
-  if (status === 407) return ["denied", "check the user name and password for the proxy"];
-  if (status === 408 || status === 429 || status >= 500) return ["unavailable", "retry later, or use another node"];
-  return ["malformed", "check the URL and the size of the request"];
-}
-
-async function readBounded(read: () => Promise<{ value?: Uint8Array<ArrayBuffer> } | undefined>): Promise<Uint8Array> {
+async function readBounded(read: Reply["read"]): Promise<Uint8Array> {
   const chunks = [];
   let size = 0;
   for (let chunk = await read(); chunk?.value; chunk = await read()) {

@@ -1,9 +1,19 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
-import { Client, FormatError, IncompleteAppendError, RpcCode, type AppendOutcome } from "@quorate/client";
+import {
+  Client,
+  FormatError,
+  IncompleteAppendError,
+  RpcCode,
+  verifyLog,
+  type AppendOutcome,
+  type LogEntry,
+} from "@quorate/client";
 import { error, node } from "../servers.js";
+import { genesisNamed, receiptOf, vectors, type Case } from "../support.js";
 
 const DONE = { result: { outcome: "repeated", index: 1, height: 1, txId: "07" } };
+const TRANSACTION = { height: 1, txId: "07" };
 const LOST = undefined;
 
 /** Each node has a member, or keeps it secret, and one answer to all appends. */
@@ -89,7 +99,8 @@ async function batching(
         ? { outcome: "repeated", index: known }
         : { outcome: "appended", index: ids.push(`${member} ${id}`) };
     });
-    return isFirst ? { result: { member, entries } } : later({ result: { member, entries } });
+    const result = { member, entries, ...TRANSACTION };
+    return isFirst ? { result } : later({ result });
   });
   return url;
 }
@@ -111,7 +122,7 @@ test("a lost answer to a batch is repeated, and all batches go to one member", a
 for (const [expected, answer] of [
   ["aaauuuu", LOST],
   ["aaannnn", error(RpcCode.TRANSACTION_FAILED)],
-  ["aaacnnn", { result: { member: "acme", entries: [{ outcome: "conflict" }] } }],
+  ["aaacnnn", { result: { member: "acme", entries: [{ outcome: "conflict", conflictIndex: 1 }], ...TRANSACTION } }],
 ] as const) {
   test(`a failure says what became of each entry: ${expected}`, async (t) => {
     const client = new Client(await batching(t, "acme", [], () => answer));
@@ -129,4 +140,75 @@ test("one bad entry, or a member without a node, keeps all entries from being se
   }
   await assert.rejects(client.appendAll("@shared", ENTRIES, { member: "bolt" }), /no node of this client/);
   assert.deepEqual(ids, []);
+});
+
+type Sent = { id: string; dataHex: string }[];
+const many = (count: number, data = "x") => Array.from({ length: count }, (_, i) => ({ id: `${i}`, data }));
+
+/** A node that appends all that it gets, unless `instead` has another answer. */
+async function counting(
+  t: TestContext,
+  instead: (size: number, call: number) => object | undefined | null = () => null,
+) {
+  const calls: Sent[] = [];
+  const { client } = await node(t, (method, params) => {
+    if (method !== "log.appendBatch") return { result: { member: "acme" } };
+    const sent = params.entries as unknown as Sent;
+    const other = instead(sent.length, calls.push(sent));
+    const entries = sent.map(({ id }) => ({ outcome: "appended", index: Number(id) + 1 }));
+    return other === null ? { result: { member: "acme", entries, ...TRANSACTION } } : other;
+  });
+  return { client, calls, sizes: () => calls.map(({ length }) => length) };
+}
+
+test("calls grow to 4,096 entries, and stay below the limit of a request", async (t) => {
+  const small = await counting(t);
+  assert.equal((await small.client.appendAll("@shared", many(12_100))).at(-1)?.index, 12_100n);
+  assert.deepEqual(small.sizes(), [256, 512, 1024, 2048, 4096, 4096, 68]);
+  const large = await counting(t);
+  await large.client.appendAll("@shared", many(230, "x".repeat(8000)));
+  assert.deepEqual(large.sizes(), [6, 12, 24, 49, 65, 65, 9]);
+  assert.ok(large.calls.every((entries) => JSON.stringify(entries).length < 2 ** 20 - 500));
+});
+
+test("a larger call that fails is repeated at the first size", async (t) => {
+  const { client, sizes } = await counting(t, (size) => (size > 256 ? error(RpcCode.INVALID_PARAMS) : null));
+  assert.equal(statuses(await client.appendAll("@shared", many(800))), "a".repeat(800));
+  assert.deepEqual(sizes(), [256, 512, 256, 288, 256, 32]);
+});
+
+const FIRST_ONLY = { result: { member: "acme", entries: [{ outcome: "appended", index: 257 }], ...TRANSACTION } };
+for (const [name, second, expected] of [
+  ["was lost", LOST, "a".repeat(256) + "u".repeat(512)],
+  ["was answered in part", FIRST_ONLY, "a".repeat(257) + "u".repeat(511)],
+  ["was refused", error(RpcCode.INVALID_PARAMS), "a".repeat(256) + "n".repeat(512)],
+] as const) {
+  test(`a refusal does not hide what may become of a larger call that ${name}`, async (t) => {
+    const { client } = await counting(t, (_, call) =>
+      call === 1 ? null : call === 2 ? second : error(RpcCode.TRANSACTION_FAILED),
+    );
+    const stopped = await client.appendAll("@shared", many(800)).catch((error) => error);
+    assert.equal(statuses(stopped.outcomes), expected + "n".repeat(32));
+  });
+}
+
+const genesis = genesisNamed("log");
+const RANGE = vectors<Case>("receipts.json").find(({ name }) => name === "range: one entry")!;
+const verify = { maxAgeMillis: 2n ** 62n };
+
+test("with a genesis, an append is believed only if the log has its entry", async (t) => {
+  const [{ id, member, data }] = verifyLog(genesis, receiptOf(RANGE), { log: "@shared", limit: 1 }).entries as [
+    LogEntry,
+  ];
+  const entries = [{ outcome: "appended", index: 1 }];
+  const result = { member, ...entries[0], entries, ...TRANSACTION, receipt: RANGE.receiptHex };
+  const client = new Client((await node(t, () => ({ result }))).url, { genesis });
+  assert.equal((await client.appendLog("@shared", data, { id, verify })).outcome, "appended");
+  const unproven = { name: "UnprovenAppendError", outcomeUnknown: true, message: /not the one that was appended/ };
+  await assert.rejects(client.appendLog("@shared", "other", { id, verify }), unproven);
+  await assert.rejects(client.appendLog("@shared", data, { id: "other", verify }), unproven);
+  await assert.rejects(client.appendLog("@shared", data, { id }), { name: unproven.name, message: /check age/ });
+  const stopped = await client.appendAll("@shared", many(1), { verify }).catch((error) => error);
+  assert.deepEqual([statuses(stopped.outcomes), stopped.cause.name], ["u", unproven.name]);
+  assert.equal((await client.appendLog("@shared", "other", { verify: false })).outcome, "appended");
 });

@@ -1,13 +1,23 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { test } from "node:test";
 import * as quorate from "@quorate/client";
+import { CallSchema } from "@quorate/client/proto/kv";
 import { genesisNamed, queryOf, receiptOf, vectors, type Case } from "../support.js";
 
 const approved = vectors<Case>("approvals.json").find(({ verdict }) => verdict === "approved")!;
 const [genesis, receipt, query] = [genesisNamed(approved.genesis), receiptOf(approved), queryOf(approved)];
 const topic = "acme/lunch";
 const signer = quorate.createSigner("ed25519", new Uint8Array(32));
-const client = new quorate.Client("http://127.0.0.1:1");
+// No mistake may get this far.
+const server = createServer((_, response) => response.writeHead(500).end())
+  .listen(0, "127.0.0.1")
+  .unref();
+await once(server, "listening");
+const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+const client = new quorate.Client(url);
 const content = { operations: [], expiryMillis: 1n };
 const { opening } = quorate.requireApproval(genesis, receipt, query).attempt;
 const statement = { action: "opening", chainId: genesis.chainId, opening } as const;
@@ -88,5 +98,142 @@ test("an argument of another wrong type is no verdict on a genuine receipt", asy
   ];
   for (const mistake of mistakes) {
     await assert.rejects(async () => mistake(), { name: "TypeError", message: /: pass / }, String(mistake));
+  }
+});
+
+const AT_ONE = { fromIndex: 1n };
+const signed = { id: "00".repeat(32), expiryMillis: 1n, bytes: receipt };
+const version = { policy: "acme/releases" };
+const signature = await quorate.signStatement(signer, statement);
+const NONE = {};
+
+/** Every public function, with arguments of the right types. */
+const CALLS: Record<string, unknown[]> = {
+  addressOf: [signer.publicKey],
+  ballotCommitment: [genesis, { decision: "d", instanceId: "i", value: "v", nonce: new Uint8Array(32) }],
+  createSigner: ["ed25519", new Uint8Array(32)],
+  fromHex: ["00"],
+  generateSeed: ["ed25519"],
+  nextVoteNumber: [quorate.requireApproval(genesis, receipt, query).attempt, "ann"],
+  normalizeComment: ["a"],
+  normalizeDescription: ["a"],
+  operation: ["kv", CallSchema, {}],
+  parseGenesis: ["{}"],
+  parsePin: ["1:00"],
+  parseSignature: ["a"],
+  parseSshKey: ["a"],
+  policyKey: [signer.publicKey],
+  policyPin: [version],
+  proveInstanceKey: [signer, "acme", signer.publicKey],
+  requireApproval: [genesis, receipt, query, undefined],
+  signStatement: [signer, statement],
+  signTransaction: [genesis, signer, content],
+  signatureText: [signature],
+  statementOperation: [statement, signature],
+  statementText: [statement],
+  stringifyJson: [],
+  subjectOf: ["app", "a"],
+  toHex: [receipt],
+  verifyAnyReceipt: [genesis, receipt, undefined],
+  verifyDecision: [genesis, receipt, topic, undefined],
+  verifyEntry: [genesis, receipt, { table: "kv/values", key: "a", schema: CallSchema }, undefined],
+  verifyExport: [genesis, [receipt], NONE],
+  verifyKey: [genesis, receipt, "a", undefined],
+  verifyLog: [genesis, receipt, { log: topic, limit: 1 }, undefined],
+  verifyRequest: [genesis, receipt, query, undefined],
+  verifyTransaction: [genesis, receipt, { id: signed.id }, undefined],
+  verifyTransactionContent: [genesis, receipt, { id: signed.id }, undefined],
+};
+
+const METHODS: Record<string, unknown[]> = {
+  appendAll: [topic, [{ id: "a", data: "a" }], NONE],
+  appendLog: [topic, "a", NONE],
+  call: ["kv.get", NONE, NONE],
+  expiry: [1000, NONE],
+  findInLog: [topic, "a", { member: "acme" }],
+  followLog: [topic, AT_ONE],
+  getVerified: [genesis, topic, NONE],
+  head: [NONE],
+  logTerms: [topic, NONE],
+  publishPolicy: [version, NONE],
+  readLog: [topic, AT_ONE],
+  receipt: [{ key: topic }, NONE],
+  relay: [statement, signature, NONE],
+  submit: [{ bytes: receipt }, NONE],
+  subscribe: [{ topic: "blocks" }, { fromHeight: 1n }],
+  wait: [{ id: signed.id, expiryMillis: 1n }, NONE],
+};
+
+/** The call with one argument, or one member of an argument, replaced by a value that fits nowhere. */
+function* mistakesIn(good: unknown[]): Generator<[string, unknown[]]> {
+  const replaced = (i: number, value: unknown) => good.map((each, j) => (j === i ? value : each));
+  for (const [i, argument] of good.entries()) {
+    for (const wrong of [null, true]) yield [`${wrong} as argument ${i}`, replaced(i, wrong)];
+    const isOurs = [genesis, CallSchema, signature, CALLS.nextVoteNumber![0]].includes(argument);
+    if (isOurs || argument?.constructor !== Object) continue;
+    for (const name in argument)
+      yield [`${name} of argument ${i}`, replaced(i, { ...argument, [name]: Symbol.iterator })];
+  }
+}
+
+async function outcomeOf(call: () => unknown): Promise<string> {
+  try {
+    const result = (await call()) as { next?: () => unknown } | undefined;
+    await result?.next?.();
+    return "accepted";
+  } catch (error) {
+    return String(error);
+  }
+}
+
+const NAMED = /^TypeError: .*: pass |^FormatError: /;
+
+test("every public call names an argument of the wrong type, before it asks a node or judges a receipt", async () => {
+  const functions = Object.entries(quorate).filter(
+    ([name, value]) => /^[a-z]/.test(name) && typeof value === "function",
+  );
+  const methods = Object.getOwnPropertyNames(quorate.Client.prototype).filter((name) => name !== "constructor");
+  const unnamed = [];
+  for (const [owner, names, table] of [
+    [quorate, functions.map(([name]) => name), CALLS],
+    [client, methods, METHODS],
+  ] as const) {
+    assert.deepEqual([...names].sort(), Object.keys(table).sort());
+    for (const name of names) {
+      for (const [mistake, args] of mistakesIn(table[name]!)) {
+        const outcome = await outcomeOf(() => Reflect.apply(Reflect.get(owner, name), owner, args));
+        if (!NAMED.test(outcome)) unnamed.push(`${name}, ${mistake}: ${outcome}`);
+      }
+    }
+  }
+  assert.deepEqual(unnamed, []);
+});
+
+test("an option with a wrong value or a misspelt name reaches no node", async () => {
+  const other = new quorate.Client(url, { genesis: genesisNamed("log") });
+  for (const mistake of [
+    () => new quorate.Client(url, { timeoutMillis: Infinity }),
+    () => new quorate.Client(url, { timeout: 5 } as never),
+    () => new quorate.Client(url, "token" as never),
+    () => client.appendLog(topic, "a", { if_index: 1n } as never),
+    () => client.appendLog(topic, "a", { ifIndex: 0n }),
+    () => client.appendLog(topic, "a", { id: "a".repeat(65) }),
+    () => client.appendLog(topic, "a", { ifExists: "false" as never }),
+    () => client.appendLog(topic, new Uint8Array(61_441)),
+    () => client.head({ signal: new AbortController() as never }),
+    () => client.readLog(topic, { ...AT_ONE, limit: 1001 }),
+    () => client.readLog(topic, { ...AT_ONE, waitMillis: 30_001 }),
+    () => client.readLog(topic, { ...AT_ONE, consistency: "strong" as never }),
+    () => client.readLog(topic, { ...AT_ONE, verify: true as never }),
+    () => client.readLog(topic, { ...AT_ONE, verify: {} }),
+    () => client.followLog(topic, { ...AT_ONE, genesis } as never),
+    () => other.followLog(topic, { ...AT_ONE, verify: { genesis } }),
+    () => quorate.parseGenesis("genesis.json"),
+    () => quorate.verifyExport(genesis, "orders.export" as never),
+    () => quorate.verifyExport(genesis, receipt as never),
+    () => quorate.verifyExport(genesis, ["text"] as never),
+    () => quorate.verifyExport(genesis, [], topic as never),
+  ]) {
+    assert.match(await outcomeOf(mistake), NAMED, String(mistake));
   }
 });

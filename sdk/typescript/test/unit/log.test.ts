@@ -111,6 +111,21 @@ test("a verified follower believes neither the entries nor the silence of log.re
   await assert.rejects(follower.next(), { check: "claim" });
 });
 
+test("a verified follower that is behind asks only for receipts, of 8,192 entries", async (t) => {
+  const asked: string[] = [];
+  const { url } = await node(t, (method, { fromIndex, limit }) => {
+    asked.push(`${method} ${fromIndex} ${limit}`);
+    return proof(fromIndex === 1 ? "range: one entry" : "range: the first entry dropped");
+  });
+  const follower = new Client(url, { genesis }).followLog("@shared", {
+    fromIndex: 1n,
+    verify: { maxAgeMillis: 2n ** 62n },
+  });
+  await follower.next();
+  assert.equal((await follower.next()).value?.index, 2n);
+  assert.deepEqual(asked, ["chain.receipt 1 8192", "chain.receipt 2 8192"]);
+});
+
 test("a follower gets each entry once while nodes fail, skip and repeat, and ends at a trimmed entry", async (t) => {
   const trimmed = error(RpcCode.NOT_FOUND, { code: "TRIMMED", oldest: 9 });
   const script = [

@@ -4,7 +4,7 @@ import { json } from "node:stream/consumers";
 import { test, type TestContext } from "node:test";
 import { inspect } from "node:util";
 import { Client, RpcCode, toHex } from "@quorate/client";
-import { answer, serve } from "../servers.js";
+import { answer, error, serve } from "../servers.js";
 
 const TRANSACTION = { id: "00", expiryMillis: 1n, bytes: Uint8Array.of(1) };
 
@@ -123,6 +123,17 @@ test("an error that every node would give is not retried", async (t) => {
   await assert.rejects(client.call("kv.get"), { code: RpcCode.NOT_FOUND });
   await assert.rejects(client.submit(TRANSACTION), { code: RpcCode.TRANSACTION_REFUSED });
   assert.deepEqual(calls, ["0 kv.get", "0 chain.upgrade", "0 tx.submit"]);
+});
+
+test("a full mempool is the node's own problem unless it says when to retry", async (t) => {
+  const full = (data: object) => ({
+    "tx.submit": error(RpcCode.TRANSACTION_REFUSED, { code: "MEMPOOL_FULL", ...data }),
+  });
+  const chain = await clientOf(t, full({ retryAfterMillis: 500 }), { "tx.submit": EXPIRED });
+  await assert.rejects(chain.client.submit(TRANSACTION), { transient: true, outcomeUnknown: false });
+  assert.deepEqual(chain.calls, ["0 chain.upgrade", "0 tx.submit"]);
+  const { client } = await clientOf(t, full({}), { "tx.submit": EXPIRED });
+  assert.deepEqual(await client.submit(TRANSACTION), { status: "expired" });
 });
 
 test("a call for which the node signs avoids a stale node, and is never sent twice", async (t) => {

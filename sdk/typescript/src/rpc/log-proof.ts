@@ -1,0 +1,142 @@
+// Proves what a node says of appends (log.md, Append).
+import { bytesOf, equal } from "../bytes.js";
+import type { Header } from "../consensus.js";
+import { check, QuorateError } from "../errors.js";
+import { ResultSchema } from "../gen/quorate/log_v2_pb.js";
+import { log as logCalls } from "../operations.js";
+import { tryDecode } from "../protobuf.js";
+import { verifyTransactionContent } from "../receipt/answers.js";
+import { MAX_RECEIPT_ENTRIES, type LogEntry } from "../receipt/range.js";
+import { TrimmedError, UnprovenAppendError } from "./errors.js";
+import { readPage } from "./log-read.js";
+import type { Nodes } from "./nodes.js";
+import { prove, proveIndexOf, type Trust } from "./proving.js";
+import { recencyCheck } from "./recency.js";
+
+/** An append, and its result as the node states it. `index` is the number in that result, whatever the outcome. */
+export interface Claimed {
+  call: { data: Uint8Array; id?: string; ifIndex?: bigint; ifRevision?: bigint };
+  outcome: "appended" | "repeated" | "conflict" | "unmet";
+  index: bigint;
+}
+
+export interface ClaimedTransaction {
+  txId: string;
+  height: bigint;
+  appends: Claimed[];
+}
+
+const isPlaced = ({ outcome }: Claimed) => outcome === "appended" || outcome === "repeated";
+
+/** Create it before the appends are sent, because the age of their blocks counts from then. */
+export class AppendProof {
+  readonly #requireRecent: (block: Pick<Header, "height" | "timeMillis">) => void;
+
+  constructor(
+    private readonly nodes: Nodes,
+    private readonly log: string,
+    private readonly trust: Trust,
+    private readonly signal?: AbortSignal,
+  ) {
+    this.#requireRecent = recencyCheck(undefined, trust.maxAgeMillis);
+  }
+
+  /**
+   * Proves the transactions of one answer. In the usual case, one receipt of a range does that.
+   * @param after - the index that every new entry must follow
+   * @throws `UnprovenAppendError`
+   */
+  async require(transactions: ClaimedTransaction[], member: string | undefined, after = 0n): Promise<void> {
+    const appends = transactions.flatMap((transaction) => transaction.appends);
+    const minHeight = transactions.at(-1)!.height;
+    try {
+      for (const { index } of appends.filter(({ outcome }) => outcome === "appended")) {
+        check("claim", index > after, "the entries are not in the order in which they were sent");
+        after = index;
+      }
+      const kept = await this.#proveEntries(appends.filter(isPlaced), member, minHeight);
+      // Only a repetition can have another index than ifIndex, which the transaction must show.
+      const isProven = (append: Claimed) => kept.has(append) && (append.call.ifIndex ?? append.index) === append.index;
+      for (const transaction of transactions) {
+        if (!transaction.appends.every(isProven)) await this.#proveResults(transaction);
+      }
+      for (const append of appends) {
+        if (!isPlaced(append)) await this.#proveRefusal(append, member, minHeight);
+      }
+    } catch (cause) {
+      throw cause instanceof QuorateError ? new UnprovenAppendError(cause, member) : cause;
+    }
+  }
+
+  /** Returns the appends whose entries are proven. Those of the others were provably deleted. */
+  async #proveEntries(placed: Claimed[], member: string | undefined, minHeight: bigint): Promise<Set<Claimed>> {
+    const { nodes, log, trust, signal } = this;
+    const kept = new Set<Claimed>();
+    let open = [...placed].sort((a, b) => Number(a.index - b.index));
+    while (open.length > 0) {
+      const first = open[0]!.index;
+      const near = open.filter(({ index }) => index < first + BigInt(MAX_RECEIPT_ENTRIES));
+      const options = { limit: Number(near.at(-1)!.index - first) + 1, verify: trust, minHeight, signal };
+      let next: bigint;
+      try {
+        const { entries } = await readPage(nodes, log, { index: first - 1n }, options);
+        check("claim", entries.length > 0, `${log} has no entry ${first}`);
+        next = first + BigInt(entries.length);
+        for (const append of near.filter(({ index }) => index < next)) {
+          this.#requireEntry(entries[Number(append.index - first)]!, append, member);
+          kept.add(append);
+        }
+      } catch (error) {
+        if (!(error instanceof TrimmedError)) throw error;
+        next = error.oldest;
+      }
+      open = open.filter(({ index }) => index >= next);
+    }
+    return kept;
+  }
+
+  #requireEntry(entry: LogEntry, { call }: Claimed, member: string | undefined): void {
+    const hasId = equal(bytesOf(entry.id ?? ""), bytesOf(call.id ?? ""));
+    const isSame = hasId && equal(entry.data, call.data) && entry.member === (member ?? entry.member);
+    check("claim", isSame, `entry ${entry.index} of ${this.log} is not the one that was appended`);
+    // Without an id, only its age tells this entry from an earlier one with the same data.
+    if (!call.id) this.#requireRecent(entry);
+  }
+
+  /** The transaction may also have the calls of others (consistency.md, Shared transactions). */
+  async #proveResults({ txId, height, appends }: ClaimedTransaction): Promise<void> {
+    const { nodes, log, trust, signal } = this;
+    check("claim", /^[0-9a-f]{64}$/.test(txId), "the node names no transaction");
+    const wanted = appends.map(({ call }) => logCalls.append({ log, ...call }).call);
+    const verify = (receipt: Uint8Array) => {
+      const proven = verifyTransactionContent(trust.genesis, receipt, { id: txId }, trust.pin);
+      check("claim", proven.status === "succeeded", "the transaction has failed");
+      let found = 0;
+      for (const [i, { module, call }] of proven.operations.entries()) {
+        const append = appends[found];
+        if (!append || module !== "log" || !equal(call, wanted[found]!)) continue;
+        const result = tryDecode(ResultSchema, proven.results[i]?.result)?.kind;
+        if (result?.case === append.outcome && result.value === append.index) found++;
+      }
+      check("claim", found === appends.length, "the transaction has not made these appends with these results");
+      return proven;
+    };
+    await prove(
+      nodes,
+      { tx: txId, content: true },
+      { ...trust, minHeight: height, signal },
+      verify,
+      this.#requireRecent,
+    );
+  }
+
+  /** The transaction may be another member's. This one must have used the id at that index, or else not at all. */
+  async #proveRefusal({ call: { id }, outcome, index }: Claimed, member: string | undefined, minHeight: bigint) {
+    const { nodes, log, trust, signal } = this;
+    if (!id) return;
+    check("claim", member, "the node that has refused the append names no member");
+    const used = await proveIndexOf(nodes, { log, member, id }, { ...trust, minHeight, signal });
+    const expected = outcome === "conflict" ? index : undefined;
+    check("claim", used === expected, `the refusal does not match how ${member} has used the id`);
+  }
+}

@@ -1,0 +1,81 @@
+// Fetches receipts, and accepts only those that are genuine and recent.
+import { wellFormed } from "../errors.js";
+import type { Header } from "../consensus.js";
+import { PositionSchema } from "../gen/quorate/log_pb.js";
+import type { Genesis } from "../genesis.js";
+import { schemeNamed } from "../keys.js";
+import { verifyEntry } from "../receipt/answers.js";
+import type { OpenRangeQuery } from "../receipt/range.js";
+import { bytes, map, openObject } from "../shape.js";
+import { exchange, tryNodes, type Call } from "./failover.js";
+import type { Nodes } from "./nodes.js";
+import type { ReceiptOptions, VerifiedReadOptions, VerifyOptions } from "./options.js";
+import { recencyCheck } from "./recency.js";
+
+/**
+ * What a receipt is to prove. `policy` is a pin. With `expiryMillis`, it can prove that a transaction never executed.
+ * With `content`, it also proves the sender and calls, but nodes and verifiers of 0.3.0 refuse that.
+ */
+export type About =
+  | { policy: string; request: string }
+  | { decision: string }
+  | { key: string; table?: string }
+  | OpenRangeQuery
+  | { tx: string; expiryMillis?: bigint; content?: true };
+
+/** What the proofs of one call rest on. */
+export type Trust = { genesis: Genesis } & Pick<VerifiedReadOptions, "pin" | "maxAgeMillis">;
+
+/** Nothing if the call believes the node. It throws before anything is sent if no receipt could be verified. */
+export function trustOf(nodes: Nodes, options: VerifyOptions): Trust | undefined {
+  const { verify } = options;
+  const isMisplaced = "genesis" in options && verify === undefined && nodes.genesis === undefined;
+  wellFormed(!isMisplaced, "this call would not be verified: pass the genesis to the client, or as verify.genesis");
+  if (verify === false || (verify ?? nodes.genesis) === undefined) return undefined;
+  const genesis = verify?.genesis ?? nodes.genesis;
+  wellFormed(genesis, "verify needs a genesis: pass it to the client, or as verify.genesis");
+  requireOwnChain(nodes, genesis);
+  genesis.schemes.forEach(schemeNamed);
+  return { ...verify, genesis };
+}
+
+/** Also makes later writes name this chain. */
+export function requireOwnChain(nodes: Nodes, { chainId }: Genesis): void {
+  const isOwn = (nodes.genesis?.chainId ?? chainId) === chainId;
+  wellFormed(isOwn, "this genesis is of another chain than that of the client: pass the same one to both");
+  nodes.verifiedChainId = chainId;
+}
+
+export function receiptCall(about: About, { pin, minHeight, consistency, signal }: ReceiptOptions): Call<Uint8Array> {
+  const result = map(openObject({ receipt: bytes }), ({ receipt }) => receipt);
+  return { method: "chain.receipt", params: { ...about, from: pin?.height, minHeight, consistency }, result, signal };
+}
+
+/** Asks one node after the other. */
+export function prove<T extends { block: Header }>(
+  nodes: Nodes,
+  about: About,
+  options: VerifiedReadOptions,
+  verify: (receipt: Uint8Array) => T,
+  requireRecent = recencyCheck(options.minHeight, options.maxAgeMillis),
+): Promise<T> {
+  const call = receiptCall(about, options);
+  return tryNodes<T>(nodes, { method: call.method, signal: call.signal, isProven: () => false }, async (node) => {
+    const proven = verify(await exchange(node, call));
+    requireRecent(proven.block);
+    return proven;
+  });
+}
+
+/** The index for which a member has used an id, or nothing if it provably has not. */
+export async function proveIndexOf(
+  nodes: Nodes,
+  { log, member, id }: Record<"log" | "member" | "id", string>,
+  options: Trust & ReceiptOptions,
+): Promise<bigint | undefined> {
+  const row = { table: "log/ids", key: `${log}/${member}/${id}` };
+  const { entry } = await prove(nodes, row, options, (receipt) =>
+    verifyEntry(options.genesis, receipt, { ...row, schema: PositionSchema }, options.pin),
+  );
+  return entry?.index;
+}

@@ -33,4 +33,9 @@ class TypeScriptClientTest {
     void theDashboardsScriptsPassTheCompilersChecks() throws Exception {
         copy.run("npm --prefix sdk/typescript run lint:dashboard");
     }
+
+    @Test
+    void theBenchmarksDriverPassesTheCompilersChecks() throws Exception {
+        copy.run("npm --prefix sdk/typescript run lint:benchmark");
+    }
 }

@@ -16,7 +16,7 @@ public final class TypeScriptPackage {
                 + " --exclude=sdk/typescript/{node_modules,build,dist}"
                 + " {node,apps/*/plugin}/src/main/resources apps/*/core/src/main/proto"
                 + " dist/src/apps/resources/META-INF/quorate/chain-ids.properties"
-                + " sdk/typescript docs config/chains */src/main/proto .editorconfig) | tar -x");
+                + " sdk/typescript tests/client-benchmark docs config/chains */src/main/proto .editorconfig) | tar -x");
     }
 
     /** A shell at the top of the copy. */

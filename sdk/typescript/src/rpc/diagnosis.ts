@@ -10,7 +10,11 @@ const WRONG_ADDRESSES: [code: RegExp, problem: string, isUnsent: boolean][] = [
   [/^ECONNREFUSED$/, "refused the connection: check the host and port, and that the node runs", true],
   [/^(ENOTFOUND|EAI_AGAIN)$/, "has a host name that cannot be resolved: check the name", true],
   [/CERT|^UNABLE_TO_/, "has a certificate that is refused: check the host name and NODE_EXTRA_CA_CERTS", true],
-  [/^EPROTO$|^ERR_SSL_WRONG_VERSION_NUMBER$/, `failed to speak TLS: ${RPC_PORT}, and use http:// if that has no TLS`, true],
+  [
+    /^EPROTO$|^ERR_SSL_WRONG_VERSION_NUMBER$/,
+    `failed to speak TLS: ${RPC_PORT}, and use http:// if that has no TLS`,
+    true,
+  ],
   [/^HPE_/, `does not speak HTTP: ${RPC_PORT}, and use https:// if that has TLS`, false],
   [/^(ECONNRESET|EPIPE)$/, `closed the connection: ${RPC_PORT}, and use https:// if that has TLS`, false],
   // A browser hides the reason.

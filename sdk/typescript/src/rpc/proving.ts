@@ -29,7 +29,8 @@ export type Trust = { genesis: Genesis } & Pick<VerifiedReadOptions, "pin" | "ma
 /** Nothing if the call believes the node. It throws before anything is sent if no receipt could be verified. */
 export function trustOf(nodes: Nodes, options: VerifyOptions): Trust | undefined {
   const { verify } = options;
-  const isMisplaced = "genesis" in options && verify === undefined && nodes.genesis === undefined;
+  const isMisplaced =
+    Reflect.get(options, "genesis") !== undefined && verify === undefined && nodes.genesis === undefined;
   wellFormed(!isMisplaced, "this call would not be verified: pass the genesis to the client, or as verify.genesis");
   if (verify === false || (verify ?? nodes.genesis) === undefined) return undefined;
   const genesis = verify?.genesis ?? nodes.genesis;

@@ -94,7 +94,7 @@ export class Subscription {
       const outage = this.#outage!;
       if (failures.size === this.#nodes.inFailoverOrder().length) {
         const failure = mostHopeful([...failures.values()]);
-        // A browser's WebSocket does not say why it could not connect, so a wrong URL or token would otherwise be retried.
+        // A browser does not say why it could not connect, so a wrong URL or token would otherwise be retried.
         if (!failure.transient || !this.#wasAccepted || outage.hasLasted(retryMillis)) throw failure;
       }
       await outage.pause(signal);

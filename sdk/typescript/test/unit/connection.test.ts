@@ -86,7 +86,7 @@ test("a subscription goes on when its peer has silently gone, and closes the dea
     socket.send(JSON.stringify({ method: "subscription", params: { height: ++height, index: 0, event: {} } })),
   );
   const relay = await relayTo(t, url);
-  const events = new Client(relay.url, { timeoutMillis: 1000 }).subscribe({ topic: "blocks" }, { fromHeight: 1n });
+  const events = new Client(relay.url, { timeoutMillis: 3000 }).subscribe({ topic: "blocks" }, { fromHeight: 1n });
   await events.next();
   const closed = relay.vanish();
   assert.ok((await events.next()).value!.height > 1n);

@@ -129,7 +129,8 @@ test("calls and subscriptions pass a tunnel, and check the node's certificate", 
   const directory = mkdtempSync(join(tmpdir(), "quorate-proxy-"));
   t.after(() => rmSync(directory, { recursive: true }));
   const options = "req -x509 -newkey ed25519 -nodes -keyout key.pem -out cert.pem -subj /CN=node.example.org";
-  execFileSync("openssl", options.split(" "), { cwd: directory, stdio: "pipe" });
+  const names = "-addext subjectAltName=DNS:node.example.org,IP:127.0.0.1";
+  execFileSync("openssl", `${options} ${names}`.split(" "), { cwd: directory, stdio: "pipe" });
   const [key, cert] = ["key.pem", "cert.pem"].map((file) => readFileSync(join(directory, file)));
   const node = createServer({ key, cert }, (request, response) => {
     const { host, authorization, "proxy-authorization": leaked } = request.headers;
@@ -140,10 +141,14 @@ test("calls and subscriptions pass a tunnel, and check the node's certificate", 
   await once(node, "listening");
   t.after(() => node.close());
   const proxy = await serveProxy(t, "HTTPS_PROXY", (node.address() as AddressInfo).port);
+  const direct = `127.0.0.1:${(node.address() as AddressInfo).port}`;
+  await assert.rejects(new Client(`http://${direct}`).head(), { misdirected: true, message: /use https:/ });
+  await assert.rejects(new Client(`https://${direct}`).head(), { misdirected: true, message: /NODE_EXTRA_CA_CERTS/ });
 
   // Node.js reads additional authorities only when it starts.
   const program = `
     import { Client } from "@quorate/client";
+    await new Client("https://${direct}").call("net.peers");
     const client = new Client("https://node.example.org", { token: "token" });
     console.log((await client.call("net.peers", {})).seen);
     for await (const { event } of client.subscribe({ topic: "blocks" }, { fromHeight: 1n })) {

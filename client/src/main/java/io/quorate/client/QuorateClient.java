@@ -244,7 +244,7 @@ public record QuorateClient(RpcConnection connection) implements AutoCloseable {
             try {
                 return read.run();
             } catch (UnprovenException | HistoryChangedException e) {
-                connection.failOver();
+                connection.failOverAfter(e);
             } catch (RpcErrorException e) {
                 // After an error that is specific to a node, the call has tried the others already.
                 if (e.isNodeSpecific() || endsRead.test(e)) {

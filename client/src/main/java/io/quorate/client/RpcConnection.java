@@ -186,6 +186,14 @@ public final class RpcConnection implements AutoCloseable {
         session.avoid(session.inFailoverOrder().get(0));
     }
 
+    /** Leaves the node whose error a check has refuted. The check may have moved on to another one, which is not to blame. */
+    void failOverAfter(Exception refusal) {
+        Optional<URI> blamed = refusal.getCause() instanceof Exception cause ? nodeOf(cause) : Optional.empty();
+        if (blamed.isEmpty() || blamed.get().equals(url())) {
+            failOver();
+        }
+    }
+
     boolean allowsStale() {
         return consistency == Consistency.STALE;
     }

@@ -1,6 +1,7 @@
 package io.quorate.sdk;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.InstanceAnswers.Identity;
@@ -31,7 +32,7 @@ final class NodeSigning implements Signing {
         this.chain = chain;
     }
 
-    private record Sent(TransactionId txId) {}
+    private record Sent(@Doc("the transaction") TransactionId txId) {}
 
     @Override
     public Executed execute(Operation operation, String method, ObjectNode parameters) {

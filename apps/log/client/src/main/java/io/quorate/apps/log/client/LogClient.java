@@ -204,10 +204,14 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
         } catch (RpcErrorException e) {
             if (reportsDeletion(e)) {
                 // The oldest entry is never deleted, so without an index the claim is false.
-                proveDeletion(
-                        about.log(),
-                        about.from().orElse(Long.MAX_VALUE),
-                        e.data("oldest").orElse(""));
+                try {
+                    proveDeletion(
+                            about.log(),
+                            about.from().orElse(Long.MAX_VALUE),
+                            e.data("oldest").orElse(""));
+                } catch (UnprovenException refuted) {
+                    throw (IOException) new UnprovenException(String.valueOf(refuted.getMessage())).initCause(e);
+                }
             }
             throw e;
         }

@@ -46,10 +46,13 @@ const { metafile } = await build({
   metafile: true,
 });
 
-const browserConnections = {
-  name: "browser-connections",
+/** These two files use parts of Node.js, and have a twin for browsers. */
+const browserTwins = {
+  name: "browser-twins",
   setup(bundler) {
-    bundler.onResolve({ filter: /^\.\/connection\.js$/ }, () => ({ path: resolve("src/rpc/connection-browser.ts") }));
+    bundler.onResolve({ filter: /^\.\/(connection|sha256)\.js$/ }, ({ path, resolveDir }) => ({
+      path: resolve(resolveDir, path.replace(/\.js$/, "-browser.ts")),
+    }));
   },
 };
 
@@ -57,7 +60,7 @@ await build({
   ...common,
   entryPoints: ["src/index.ts", "src/gen/**/*.ts"],
   outdir: "dist/browser",
-  plugins: [browserConnections],
+  plugins: [browserTwins],
 });
 
 // To keep the order of side effects, esbuild also imports chunks of which a file uses nothing. The package has no side

@@ -1,7 +1,7 @@
 import { equalBytes, numberToBytesBE } from "@noble/curves/utils.js";
-import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, concatBytes, hexToBytes, isBytes, utf8ToBytes } from "@noble/hashes/utils.js";
 import { requireBytes, requireText, requireType } from "./arguments.js";
+import { sha256Of } from "./sha256.js";
 
 /** Bytes, or text that stands for its UTF-8. */
 export type Content = Uint8Array | string;
@@ -38,7 +38,7 @@ export function join(...parts: Content[]): Uint8Array {
 
 /** The `H` of encodings.md, over the joined parts. */
 export function hash(...parts: Content[]): Uint8Array {
-  return sha256(join(...parts));
+  return sha256Of(parts.map((part) => bytesOf(part)));
 }
 
 /** A big-endian integer of `width` bytes. */

@@ -2,7 +2,7 @@
 import { requireBigInt, requireObject, requireText } from "../arguments.js";
 import { bytesOf, equal, hash } from "../bytes.js";
 import { check, wellFormed } from "../errors.js";
-import { EntrySchema, LogSchema } from "../gen/quorate/log_pb.js";
+import { EntrySchema, LogSchema, type Entry } from "../gen/quorate/log_pb.js";
 import type { EntryClaim } from "../gen/quorate/wire_pb.js";
 import { positionText } from "../position.js";
 import { decodeCanonical, tryDecodeCanonical } from "../protobuf.js";
@@ -53,7 +53,17 @@ export const EXPORT_LINE = bytesOf("quorate log export 1\n");
 const FULL_NAME = /^(@|[\w.-]{1,64}\/)[\w.-]{1,64}$/;
 const ENTRIES = "log/entries";
 
-const runningHash = (entry: Uint8Array) => hash("quorate.log.entry.v1", entry);
+const ENTRY_DOMAIN = bytesOf("quorate.log.entry.v1");
+
+const runningHash = (entry: Uint8Array) => hash(ENTRY_DOMAIN, entry);
+
+/** The check of the links and the reading of the range both need every entry, and decoding is most of their work. */
+const decoded = new WeakMap<Uint8Array, Entry | undefined>();
+
+function decodeEntry(bytes?: Uint8Array): Entry | undefined {
+  if (bytes && !decoded.has(bytes)) decoded.set(bytes, tryDecodeCanonical(EntrySchema, bytes));
+  return bytes && decoded.get(bytes);
+}
 
 /** A node would complete a short name with its own member, and so choose the log. */
 export function requireLogName(log: string): void {
@@ -76,7 +86,7 @@ export function requireRangeQuery(query: OpenRangeQuery): void {
 /** receipts.md, Several entries. */
 export function checkLinks(predecessors: Uint8Array[], last: EntryClaim): void {
   for (const [i, earlier] of predecessors.entries()) {
-    const later = last.kind === ENTRIES && tryDecodeCanonical(EntrySchema, predecessors[i + 1] ?? last.value);
+    const later = last.kind === ENTRIES && decodeEntry(predecessors[i + 1] ?? last.value);
     const isLinked = later && equal(later.previousHash, runningHash(earlier));
     check("links", isLinked, "the hashes do not link the entries: one was changed, left out or moved");
   }
@@ -107,7 +117,7 @@ function readEntries(
   if (last.kind !== ENTRIES || !last.value) return undefined;
   const entries: LogEntry[] = [];
   for (const encoded of [...predecessors, last.value]) {
-    const entry = tryDecodeCanonical(EntrySchema, encoded);
+    const entry = decodeEntry(encoded);
     if (!entry || entry.index < 1n || entry.height < 0n || entry.time < 0n) return undefined;
     const { index, data, id, member, key, height, time } = entry;
     const hash = runningHash(encoded);

@@ -271,6 +271,8 @@ final class HttpEndpoint {
                 expired = true;
                 unsent = trip.isEmpty() || trip.get().withdraw();
             }
+            // What has cut this connection has probably cut the idle ones too, and each would cost a call its time.
+            closeIdle();
             outcome.completeExceptionally(
                     unsent
                             ? new HttpConnectTimeoutException("connection timed out" + through())

@@ -102,6 +102,31 @@ class HttpEndpointTest {
     }
 
     @Test
+    void aTimeoutAlsoClosesTheIdleConnectionsSinceTheirPeerHasGoneToo() throws Exception {
+        byte[] json = "{}".getBytes(US_ASCII);
+        List<Future<HttpEndpoint.Response>> concurrent = List.of(
+                endpoint.post(json, "", Duration.ofMinutes(1), caller),
+                endpoint.post(json, "", Duration.ofMinutes(1), caller));
+        try (Socket first = server.accept();
+                Socket second = server.accept()) {
+            answer(first, OK);
+            answer(second, OK);
+            for (Future<HttpEndpoint.Response> call : concurrent) {
+                call.get();
+            }
+            assertThatThrownBy(endpoint.post(json, "", Duration.ofMillis(50), caller)::get)
+                    .hasCauseInstanceOf(HttpTimeoutException.class);
+
+            Future<HttpEndpoint.Response> next = post(endpoint);
+            server.setSoTimeout(20_000); // below the time for which an idle connection is kept
+            try (Socket fresh = server.accept()) {
+                answer(fresh, OK);
+                assertThat(next.get().status()).isEqualTo(200);
+            }
+        }
+    }
+
+    @Test
     void aRequestWithoutAnAnswerIsNeitherRepeatedNorCalledUnsent() throws Exception {
         Future<HttpEndpoint.Response> call = post(endpoint);
         try (Socket socket = server.accept()) {

@@ -23,6 +23,15 @@ class OrdersTest {
     }
 
     @Test
+    void theFirstProgramAppendsItsEntry() {
+        try (Quorate alice = devnet.client("alice")) {
+            FirstEntry.main(new String[] {alice.rpc().connection().url().toString()});
+
+            assertEquals("order 17 placed", alice.log("@shared").get(1).orElseThrow().text());
+        }
+    }
+
+    @Test
     void bobGetsEachOrderOnceAndInOrder(@TempDir Path directory) throws Exception {
         List<String> orders = IntStream.range(0, 1_000).mapToObj(n -> n + " chairs").toList();
         Path copy = directory.resolve("orders.txt");

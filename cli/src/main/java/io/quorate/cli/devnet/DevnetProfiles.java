@@ -4,6 +4,7 @@ import io.quorate.cli.profiles.ClientSetting;
 import io.quorate.cli.profiles.ProfileCommand;
 import io.quorate.cli.terminal.Draft;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.Profiles;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
@@ -23,8 +24,6 @@ import picocli.CommandLine;
  * is ever replaced, and only an unchanged one is deleted. Thread-safe.
  */
 final class DevnetProfiles {
-    private static final String VARIABLE = "QUORATE_CLIENT_CONFIG";
-
     private final Terminal terminal;
     private final Path file;
     private Optional<byte[]> written = Optional.empty();
@@ -60,13 +59,14 @@ final class DevnetProfiles {
                 return content;
             }
         }));
-        terminal.print("Commands and clients find the validators with " + VARIABLE + "=" + file);
+        terminal.print("Commands and clients find the validators with " + Profiles.FILE_VARIABLE + "=" + file);
     }
 
     /** Runs {@code quorate profile} on a file, without its output. */
     private void profile(Path profiles, String... arguments) {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        Terminal quiet = new Terminal(terminal.in(), nowhere, nowhere, Map.of(VARIABLE, profiles.toString()), false);
+        Terminal quiet = new Terminal(
+                terminal.in(), nowhere, nowhere, Map.of(Profiles.FILE_VARIABLE, profiles.toString()), false);
         CommandLine command = new CommandLine(new ProfileCommand(quiet, ClientSetting.OF_PLATFORM).specification());
         try {
             new CommandLine.RunLast().execute(command.parseArgs(arguments));

@@ -41,8 +41,9 @@ class JavaExampleTest {
 
     @BeforeEach
     void start() throws Exception {
-        cluster = InProcessCluster.in(directory).developmentChain("local4").prepare();
-        List.of("alice", "bob", "charlie", "dave").forEach(name -> validators.add(new MemberProcess(cluster, name)));
+        String[] names = {"alice", "bob", "charlie", "dave"};
+        cluster = InProcessCluster.in(directory).validators(names).prepare();
+        List.of(names).forEach(name -> validators.add(new MemberProcess(cluster, name)));
         for (MemberProcess validator : validators) {
             start(validator);
         }
@@ -56,14 +57,14 @@ class JavaExampleTest {
                 .collect(Collectors.joining(", "));
         Files.writeString(directory.resolve("client.toml"), """
                 [profiles.token]
-                rpc = '%s'
-                chain = 'local4'
+                rpc = '%1$s'
+                chain = '%3$s'
                 [profiles.key]
-                rpc = [%s]
-                chain = 'local4'
+                rpc = [%2$s]
+                chain = '%3$s'
                 key-file = 'keys/alice.json'
                 """.formatted(
-                        validators.get(0).client().url(), urls));
+                        validators.get(0).client().url(), urls, cluster.genesisFile()));
     }
 
     @AfterEach
@@ -127,8 +128,6 @@ class JavaExampleTest {
     /** One producer has alice's node sign, and must wait for it. The other signs itself, and fails over like both consumers. */
     @Test
     void eachOrderArrivesOnceAndInOrderThroughTheKillsOfAllValidators() throws Exception {
-        awaitSuccess(run("token", "FirstEntry", validators.get(0).client().url().toString()));
-        assertThat(lines("output")).contains("order 17 placed");
         List<Process> producers = new ArrayList<>();
         for (String signer : List.of("token", "key")) {
             producers.add(run(signer, "OrderProducer", "alice/by-" + signer));

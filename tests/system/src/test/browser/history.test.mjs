@@ -29,9 +29,6 @@ test('what is told again counts once, and a gap is no time without blocks', () =
   history.add(answer(block(50, 2), block(51, 1)));
   assert.equal(count(), 2);
   assert.ok(history.seconds().slice(0, WINDOW_SECONDS - 10).every((each) => !each.known));
-  history.clear();
-  assert.equal(history.next, 0);
-  assert.equal(history.figures(60).blockRate, 0);
 });
 
 test('only the window is remembered, and where to go on', () => {

@@ -1,8 +1,9 @@
 // One attempt: what is asked, who has voted, and who is missing. Its texts come from other members.
 // The status and its reason are the node's. The page counts no votes, so it cannot disagree with a gate.
 
-import { byId, copyButton, each, html, mark, quote, setText } from "../dom.js";
+import { byId, copyButton, each, html, mark, setText } from "../dom.js";
 import { deadline, escaped, time, whole, words } from "../format.js";
+import { quote } from "../text.js";
 
 export const LIST = "#requests";
 

@@ -1,13 +1,14 @@
 // The pages of requests: their addresses, the two lists, and the polling of whichever is shown.
 
 import { demonstrationSigners } from "./demo.js";
-import { byId, each, html, mark, quote, setText } from "../dom.js";
+import { byId, each, html, mark, setText } from "../dom.js";
 import { FileComparison } from "./files.js";
 import { deadline, escaped, whole } from "../format.js";
 import { addPages, offer } from "../pages.js";
 import { downloadReceipt } from "./receipt.js";
 import { addressOf, LIST, showRequest, showStatus, titleOf } from "./request.js";
 import { SigningForm } from "./signing.js";
+import { quote } from "../text.js";
 
 const PAGE = 24;
 const ADDRESS = new RegExp(`^${LIST}/([^/]+/[^/]+)/(request|amendment)/([^?]+)(?:[?]attempt=([0-9]+))?$`);

@@ -1,9 +1,10 @@
 // The page of the latest decisions.
 
-import { byId, each, html, mark, quote, setText } from "../dom.js";
+import { byId, each, html, mark, setText } from "../dom.js";
 import { clip, count, whole, words } from "../format.js";
 import { changes, connection, every, setChainName } from "../main.js";
 import { addPages, offer } from "../pages.js";
+import { quote } from "../text.js";
 
 const DECISIONS = 12;
 const SLOW_MILLIS = 5_000;

@@ -1,103 +1,63 @@
 // The pages that read logs: the list of logs, and the entries of one.
 
 import { blockLink } from "../blocks.js";
-import { byId, each, html, memberLink, memberLinks, offerLink, row, setParts, setText } from "../dom.js";
-import { bytes, clip, count, duration, escaped, instant, whole } from "../format.js";
+import { code, html, link, memberLink, memberLinks, note, section, table, tableRow, wrapping } from "../dom.js";
+import { bytes, count, duration, instant, whole } from "../format.js";
 import { connection, every, showError } from "../main.js";
-import { addPages } from "../pages.js";
+import { addBuiltPages } from "../pages.js";
+import { keyed, withState } from "../patch.js";
+import { addFinder } from "../search.js";
+import { inline, valueBox } from "../text.js";
 
 const LOGS = 50;
 const ENTRIES = 20;
-const PREVIEW_LENGTH = 300;
-const NOT_FOUND = -32003;
+const SEARCHED_LOGS = 10_000;
 const NAME = String.raw`((?:@|[\w.-]{1,64}/)[\w.-]{1,64})`;
 
-let refreshes = 0;
-let shown = []; // the entries on the page, oldest first; they never change, so only later ones are fetched
+/** The entries that were shown last, oldest first. They never change, so a refresh fetches only the others. */
+let known = { log: "", entries: [] };
 
 /** What the address names, if it is one of these pages. */
-function logRoute() {
+function route() {
   const link = "to-logs";
   const list = location.hash.match(String.raw`^#logs(?:\?after=${NAME})?$`);
   if (list !== null) return { page: "logs", link, title: "Logs", after: list[1] };
-  const [, log, last] = location.hash.match(String.raw`^#log/${NAME}(?:\?last=([1-9]\d{0,14}))?$`) ?? [];
-  return log === undefined
-    ? undefined
-    : { page: "log", link, title: `Log ${log}`, log, last: Number(last ?? Infinity) };
+  const [, log, name, index] =
+    location.hash.match(String.raw`^#log/${NAME}(?:\?(from|last|transaction)=([1-9]\d{0,14}))?$`) ?? [];
+  return log && { page: "log", link, title: `Log ${log}`, log, ...(name && { [name]: Number(index) }) };
 }
 
-addPages(logRoute);
-every(1000, refresh, { onAllPages: true });
-addEventListener("hashchange", () => {
-  clear();
-  refresh().catch(showError);
-});
+const ask = (method, params) => connection.find(method, { ...params, consistency: "stale" });
 
-function clear() {
-  shown = [];
-  for (const id of ["logs-note", "log-note", "log-entries"]) byId(id).replaceChildren();
-  for (const id of ["logs-table", "logs-further", "log-newest", "log-older"]) byId(id).hidden = true;
+async function build(wanted) {
+  const show = wanted.page === "logs" ? logList : wanted.transaction === undefined ? entryList : goToTransaction;
+  return { sections: [await show(wanted)] };
 }
 
-const ask = (method, params) => connection.call(method, { ...params, consistency: "stale" });
+every(1000, addBuiltPages(route, build, showError), { onAllPages: true });
 
-async function refresh() {
-  const turn = ++refreshes;
-  const route = logRoute();
-  if (route === undefined) return;
-  setText(byId(`${route.page}-title`), route.title);
-  try {
-    const isList = route.page === "logs";
-    const answer = await (isList ? ask("log.list", { after: route.after, limit: LOGS }) : read(route.log, route.last));
-    if (turn !== refreshes) return; // the user has moved on
-    (isList ? showLogs : showEntries)(route, answer);
-  } catch (failure) {
-    if (failure.code !== NOT_FOUND) throw failure;
-    if (turn !== refreshes) return;
-    const [note, text] = [byId(`${route.page}-note`), `The node answers: ${failure.message}.`];
-    if (note.textContent !== text) clear();
-    setText(note, text);
-  }
+const refusal = (title, { missing }) => section(title, note(`The node answers: ${missing}.`));
+
+async function logList({ title, after }) {
+  const answer = await ask("log.list", { after, limit: LOGS });
+  if (answer.missing) return refusal(title, answer);
+  const { logs, next } = answer;
+  const none = after ? "There are no further logs." : "There are no logs yet. A member's first append creates one.";
+  const part = section(
+    title,
+    logs.length === 0 ? note(none) : table(["Log", "Who may append", "Entries", "Retention"], logs.map(logRow)),
+  );
+  part.firstChild.append(after ? link("#logs", "First") : "", next ? link(`#logs?after=${next}`, "Further logs") : "");
+  return part;
 }
 
-/** One page of entries, which ends at the index `last` or at the end of the log. */
-async function read(log, last) {
-  const known = shown;
-  const { oldest, newest } = await ask("log.read", { log, from: Number.MAX_SAFE_INTEGER });
-  const end = Math.min(last, newest);
-  const first = Math.max(oldest, end - ENTRIES + 1);
-  // A log shrinks only if the node has come back with another state.
-  const canContinue = known[0]?.index <= first && known.at(-1).index <= end;
-  const entries = canContinue ? known.filter(({ index }) => index >= first) : [];
-  // Large entries take several answers.
-  for (let from = first + entries.length; from <= end; from = first + entries.length) {
-    const page = await ask("log.read", { log, from, limit: end - from + 1 });
-    if (page.entries.length === 0) break;
-    entries.push(...page.entries);
-  }
-  return { oldest, newest, entries };
-}
-
-function showLogs(route, { logs, next }) {
-  const none = route.after
-    ? "There are no further logs."
-    : "There are no logs yet. A member's first append creates one.";
-  setText(byId("logs-note"), logs.length === 0 ? none : "");
-  byId("logs-table").hidden = logs.length === 0;
-  offerLink("logs-further", next !== undefined, `#logs?after=${next}`);
-  each(byId("logs-rows"), logs, ({ log }) => log, logRow, fillLogRow);
-}
-
-function logRow({ log }) {
-  const line = row(["name", "name", "number", ""]);
-  line.cells[0].append(html("a", { href: `#log/${log}` }, log));
-  return line;
-}
-
-function fillLogRow({ cells }, { log, members, oldest, newest, retentionMillis, expire }) {
-  setParts(cells[1], ...(members.length === 0 ? ["nobody"] : memberLinks(members)));
-  setText(cells[2], whole(newest - oldest + 1));
-  setText(cells[3], retention(log, retentionMillis) + (expire ? ", then deleted" : ""));
+function logRow({ log, members, oldest, newest, retentionMillis, expire }) {
+  return tableRow([
+    wrapping(link(`#log/${log}`, log)),
+    wrapping(...(members.length === 0 ? ["nobody"] : memberLinks(members))),
+    whole(newest - oldest + 1),
+    retention(log, retentionMillis) + (expire ? ", then deleted" : ""),
+  ]);
 }
 
 function retention(log, millis) {
@@ -105,48 +65,120 @@ function retention(log, millis) {
   return `at least ${duration(millis)}`;
 }
 
-function showEntries(route, { oldest, newest, entries }) {
-  const address = `#log/${route.log}`;
-  const trimmed = oldest > 1 ? ` Those up to index ${whole(oldest - 1)} were trimmed.` : "";
-  const size = `This log has ${count(newest - oldest + 1, "entry", "entries")}.${trimmed}`;
-  shown = entries;
-  setText(byId("log-note"), newest === 0 ? "Nothing has been appended to this log." : size);
-  offerLink("log-newest", route.last !== Infinity, address);
-  offerLink("log-older", entries[0]?.index > oldest, `${address}?last=${entries[0]?.index - 1}`);
-  each(
-    byId("log-entries"),
-    [...entries].reverse(),
-    ({ hash }) => hash,
-    (entry) => entryItem(address, entry),
-    () => {},
+/** With `from`, the entries from that index on, oldest first. Otherwise those up to `last` or the end, newest first. */
+async function entryList({ title, log, from, last }) {
+  const bounds = await ask("log.read", { log, from: Number.MAX_SAFE_INTEGER });
+  if (bounds.missing) return refusal(title, bounds);
+  const { oldest, newest } = bounds;
+  const ascends = from !== undefined;
+  const end = Math.min(newest, ascends ? Math.max(oldest, from) + ENTRIES - 1 : (last ?? newest));
+  const first = Math.max(oldest, from ?? end - ENTRIES + 1);
+  const entries = await read(log, first, end);
+  const items = (ascends ? entries : [...entries].reverse()).map((entry) => entryItem(log, entry));
+  // Paging keeps the direction, so the link that goes on is the one at the end of the page.
+  const address = `#log/${log}`;
+  const page = (lowest, highest) => (ascends ? `${address}?from=${lowest}` : `${address}?last=${highest}`);
+  const below = Math.min(first, newest + 1) - 1;
+  const above = Math.max(end + 1, oldest);
+  const older = below < oldest ? "" : link(page(Math.max(oldest, below - ENTRIES + 1), below), "Older entries");
+  const newer = above > newest ? "" : link(page(above, Math.min(newest, above + ENTRIES - 1)), "Newer entries");
+  return section(
+    title,
+    html("p", { id: "log-note" }, size(bounds) + outside(bounds, from ?? last)),
+    html(
+      "div",
+      { class: "pager" },
+      link(`${address}?from=${oldest}`, "From the oldest"),
+      link(address, "From the newest"),
+      ascends ? older : newer,
+      indexForm(address),
+    ),
+    html("ol", { id: "log-entries", "aria-label": `Entries, ${ascends ? "oldest" : "newest"} first` }, ...items),
+    html("div", { class: "pager" }, ascends ? newer : older),
+    note("This page trusts its node. ", code(`quorate receipt --log ${log} --from INDEX`), " fetches a proof."),
   );
 }
 
-function entryItem(address, { index, member, height, timeMillis, id, data, dataHex }) {
+function size({ oldest, newest }) {
+  if (newest === 0) return "Nothing has been appended to this log.";
+  const deleted = oldest > 1 ? ` Those up to index ${whole(oldest - 1)} were deleted.` : "";
+  return `This log has ${count(newest - oldest + 1, "entry", "entries")}.${deleted}`;
+}
+
+function outside({ newest }, index) {
+  return newest > 0 && index > newest ? ` It ends at index ${whole(newest)}, before ${whole(index)}.` : "";
+}
+
+async function read(log, first, end) {
+  const kept = known.log === log && known.entries[0]?.index <= first ? known.entries : [];
+  const entries = kept.filter(({ index }) => index >= first && index <= end);
+  // Large entries take several answers.
+  for (let from = first + entries.length; from <= end; from = first + entries.length) {
+    const page = await ask("log.read", { log, from, limit: end - from + 1 });
+    if (page.missing || page.entries.length === 0) break; // they have just been deleted
+    entries.push(...page.entries);
+  }
+  known = { log, entries };
+  return entries;
+}
+
+function indexForm(address) {
+  const field = html("input", {
+    inputmode: "numeric",
+    pattern: String.raw`\s*[1-9][\d, ]{0,18}`,
+    title: "an index, from 1",
+    "aria-label": "Index to read from",
+    placeholder: "Index",
+    required: "",
+  });
+  const form = html("form", {}, field, html("button", { class: "small" }, "Go"));
+  form.addEventListener("submit", (event) => {
+    event.preventDefault();
+    location.hash = `${address}?from=${field.value.replace(/\D/g, "")}`;
+  });
+  return withState(address, form);
+}
+
+function entryItem(log, { index, member, height, timeMillis, id, data, dataHex, hash }) {
   const head = html(
     "p",
     { class: "head quiet" },
-    html("a", { href: `${address}?last=${index}` }, html("b", {}, `Entry ${whole(index)}`)),
+    link(`#log/${log}?from=${index}`, html("b", {}, `Entry ${whole(index)}`)),
     html("span", {}, "by ", memberLink(member)),
     blockLink(height, `block ${whole(height)}`),
+    link(`#log/${log}?transaction=${index}`, "transaction"),
     html("span", {}, instant(timeMillis)),
     html("span", {}, bytes(dataHex.length / 2) + (data === undefined ? ", in hexadecimal" : "")),
-    id === undefined ? "" : html("span", { class: "foreign" }, `id "${escaped(id)}"`),
+    id === undefined ? "" : html("span", { class: "foreign" }, "id ", code(inline(id))),
   );
-  return html("li", {}, head, ...content(data ?? dataHex));
+  return keyed(hash, html("li", {}, head, valueBox(data ?? dataHex, `entry ${index}`)));
 }
 
-/** The data has a box of its own, so its quotes and line breaks need no escapes. */
-function content(text) {
-  const visible = (part) => part.replace(/[^\n"]+/g, escaped);
-  const preview = clip(text, PREVIEW_LENGTH);
-  const box = html("pre", { class: "foreign", tabindex: "0" }, visible(preview));
-  if (preview === text) return [box];
-  const button = html("button", { type: "button", class: "small" }, "Show all");
-  button.addEventListener("click", () => {
-    setText(box, visible(text));
-    box.focus();
-    button.remove();
-  });
-  return [box, button];
+/** An entry names only its block, which the node searches when somebody follows the link. */
+async function goToTransaction({ title, log, transaction: index }) {
+  const address = location.hash;
+  const found = await ask("log.locate", { log, index });
+  if (found.missing) return refusal(title, found);
+  if (location.hash === address) location.replace(`#tx/${found.txId}`);
+  return "";
 }
+
+/** By a log's name, with or without its owner or @, which an index may follow. */
+addFinder(async (text) => {
+  const [, name, index] = /^(@?[\w./-]+?)(?:[\s:#]+([1-9][\d,]{0,18}))?$/.exec(text.toLowerCase()) ?? [];
+  if (name === undefined) return [];
+  const names = [];
+  for (let page = { next: undefined }; names.length < SEARCHED_LOGS;) {
+    page = await ask("log.list", { after: page.next });
+    names.push(...(page.logs ?? []).map(({ log }) => log));
+    if (page.next === undefined) break;
+  }
+  const from = index?.replaceAll(",", "");
+  return names
+    .filter((log) => [log, log.replace(/^(@|.*\/)/, "")].some((form) => form.toLowerCase() === name))
+    .map((log) =>
+      from === undefined
+        ? { href: `#log/${log}`, text: `Log ${log}` }
+        : { href: `#log/${log}?from=${from}`, text: `Entry ${index} of ${log}` },
+    );
+});

@@ -45,10 +45,14 @@ public final class Dashboard {
             "member.js",
             "pages.js",
             "participation.js",
+            "patch.js",
+            "position.js",
             "receipts.js",
             "search.js",
             "session.js",
             "tables.js",
+            "text.js",
+            "unseen.js",
             "verdict.js");
 
     private final Map<String, HttpAnswer> answers;

@@ -1,37 +1,33 @@
 // The pages that read the chain: the blocks with the recent transactions, one block, and one transaction.
 
 import {
-  byId,
   code,
-  each,
   facts,
   html,
+  link,
   memberLink,
   memberLinks,
   note,
-  offerLink,
   section,
   table,
   tableRow,
   tone,
   wrapping,
 } from "./dom.js";
-import { bytes, count, escaped, instant, label, whole } from "./format.js";
-import { addBuiltPages, addPages } from "./pages.js";
+import { bytes, count, instant, label, whole } from "./format.js";
+import { addBuiltPages } from "./pages.js";
 import { receiptButton } from "./receipts.js";
+import { fieldsOf, inline } from "./text.js";
 
 const BLOCKS = 20;
 const RECENT = 10;
 const PAGE = 50;
 const LINK = "to-blocks";
 
-function listRoute() {
+/** The list, block or transaction that the address names, if any. */
+function route() {
   const list = /^#blocks(?:\?to=(\d{1,15}))?$/.exec(location.hash);
-  return list === null ? undefined : { page: "blocks", link: LINK, title: "Blocks", to: list[1] && Number(list[1]) };
-}
-
-/** The block or transaction that the address names, if any. */
-function itemRoute() {
+  if (list !== null) return { page: "blocks", link: LINK, title: "Blocks", to: list[1] && Number(list[1]) };
   const block = /^#block\/(\d{1,15})(?:\?cursor=(\d+:\d+))?$/.exec(location.hash);
   if (block !== null) {
     const height = Number(block[1]);
@@ -41,49 +37,29 @@ function itemRoute() {
   return id === undefined ? undefined : { page: "transaction", link: LINK, title: `Transaction ${id.slice(0, 8)}`, id };
 }
 
-export const blockLink = (height, text = whole(height)) => html("a", { href: `#block/${height}` }, text);
-export const transactionLink = (id) => html("a", { href: `#tx/${id}` }, code(id.slice(0, 8)));
+export const blockLink = (height, text = whole(height)) => link(`#block/${height}`, text);
+export const transactionLink = (id) => link(`#tx/${id}`, code(id.slice(0, 8)));
 
 export class ChainPages {
   #connection;
-  #refreshItem;
-  #listed; // the address whose blocks are shown
 
   constructor(connection, onError) {
     this.#connection = connection;
-    const build = (route) => (route.page === "block" ? this.#block(route) : this.#transaction(route));
-    this.#refreshItem = addBuiltPages(itemRoute, build, onError);
-    addPages(listRoute);
-    addEventListener("hashchange", () => {
-      this.#listed = undefined;
-      this.#showList().catch(onError);
-    });
+    const build = (wanted) =>
+      wanted.page === "blocks"
+        ? this.#list(wanted)
+        : wanted.page === "block"
+          ? this.#block(wanted)
+          : this.#transaction(wanted);
+    this.refresh = addBuiltPages(route, build, onError);
   }
 
-  async refresh() {
-    await Promise.all([this.#refreshItem(), this.#showList()]);
-  }
-
-  async #showList() {
-    const address = location.hash;
-    const route = listRoute();
-    if (route === undefined) return;
-    // A link must not move away while somebody aims at it.
-    const isAimedAt = document.querySelector("#blocks tbody a:hover, #blocks tbody a:focus") !== null;
-    if (address === this.#listed && isAimedAt) return;
-    const isNewest = route.to === undefined;
-    const [{ blocks, next }, { transactions }] = await Promise.all([
-      this.#connection.call("chain.blocks", { limit: BLOCKS, toHeight: route.to }),
-      isNewest ? this.#connection.call("tx.list", { newestFirst: true, limit: RECENT }) : { transactions: [] },
+  async #list({ to }) {
+    const [{ blocks, next }, recent] = await Promise.all([
+      this.#connection.call("chain.blocks", { limit: BLOCKS, toHeight: to }),
+      to === undefined ? this.#connection.call("tx.list", { newestFirst: true, limit: RECENT }) : undefined,
     ]);
-    if (address !== location.hash) return; // the user has moved on
-    this.#listed = address;
-    showRows(byId("recent-blocks"), blocks, blockRow);
-    offerLink("newest-blocks", !isNewest, "#blocks");
-    offerLink("newer-blocks", !isNewest && blocks[0]?.height === route.to, `#blocks?to=${route.to + BLOCKS}`);
-    offerLink("older-blocks", next !== undefined, `#blocks?to=${next}`);
-    byId("recent-transactions").hidden = !isNewest;
-    showRows(byId("recent-transactions"), transactions, (one) => transactionRow(blockLink(one.height), one));
+    return { sections: [blockList(blocks, to, next), recent ? recentTransactions(recent) : ""] };
   }
 
   async #block(route) {
@@ -128,33 +104,48 @@ export class ChainPages {
   }
 }
 
-function showRows(list, items, make) {
-  list.querySelector(".empty").hidden = items.length > 0;
-  list.querySelector("table").hidden = items.length === 0;
-  each(
-    list.querySelector("tbody"),
-    items,
-    (item) => item.id,
-    make,
-    () => {},
+function blockList(blocks, to, next) {
+  const transactions = html("span", {}, html("span", { class: "wide" }, "Transactions"));
+  transactions.append(html("abbr", { class: "slim", title: "Transactions" }, "Txs"));
+  const list = table(["Height", "Id", "Time", "Leader", "Signers", transactions], blocks.map(blockRow));
+  for (const { cells } of list.rows) {
+    cells[2].className = "wide";
+    cells[5].className = "number";
+  }
+  const part = section("Blocks", blocks.length === 0 ? note("This node has no final block here.") : list);
+  part.id = "recent-blocks";
+  part.firstChild.append(
+    to === undefined ? "" : link("#blocks", "Newest"),
+    to !== undefined && blocks[0]?.height === to ? link(`#blocks?to=${to + BLOCKS}`, "Newer") : "",
+    next === undefined ? "" : link(`#blocks?to=${next}`, "Older"),
   );
+  return part;
+}
+
+function recentTransactions({ transactions }) {
+  const rows = transactions.map((one) => transactionRow(blockLink(one.height), one));
+  const part = section(
+    "Recent transactions",
+    rows.length === 0
+      ? note("The recent blocks have none. ", code("quorate tx list"), " searches older ones.")
+      : table(["Block", "Id", "Member", "Calls and outcome"], rows),
+  );
+  part.id = "recent-transactions";
+  return part;
 }
 
 function blockRow({ height, id, timeMillis, leader, signers, validators, transactionCount }) {
   const names = html("span", { class: "quiet wide signers" }, ...memberLinks(signers?.map(label) ?? []));
   const signed =
     signers === undefined ? [tone("plain", "of a later block")] : [`${signers.length} of ${validators}`, names];
-  const line = tableRow([
+  return tableRow([
     blockLink(height),
-    html("code", { title: id }, id.slice(0, 8), html("span", { class: "wide" }, id.slice(8, 16))),
+    blockLink(height, html("code", { title: id }, id.slice(0, 8), html("span", { class: "wide" }, id.slice(8, 16)))),
     instant(timeMillis),
     wrapping(memberLink(label(leader))),
     html("div", { class: "signed", title: names.textContent }, ...signed),
     whole(transactionCount),
   ]);
-  line.cells[2].className = "wide";
-  line.cells[5].className = "number";
-  return line;
 }
 
 function headerSection(title, header, leader) {
@@ -237,7 +228,7 @@ function bodySection({ height, transactionCount }, { missing, transactions, next
 function transactionRow(position, transaction) {
   const { id, member, callNames } = transaction;
   const calls = wrapping(`${callNames.join(", ") || "no calls"}: `, ...outcome(transaction));
-  return tableRow([position, transactionLink(id), wrapping(memberLink(member ?? "–")), calls]);
+  return tableRow([position, transactionLink(id), wrapping(memberLink(member ?? "–")), calls], id);
 }
 
 function outcome({ failure, slashed }) {
@@ -262,7 +253,9 @@ function transactionSections(title, transaction, connection) {
     facts({
       Id: code(id),
       Outcome: html("div", {}, ...outcome(transaction)),
-      Failure: failure && `Call ${failure.operation + 1} failed, so no call took effect: ${failure.message}`,
+      Failure:
+        failure &&
+        html("span", {}, `Call ${failure.operation + 1} failed, so no call took effect: `, inline(failure.message)),
       Block: blockLink(height),
       Time: instant(timeMillis),
       Member: member && memberLink(member),
@@ -283,15 +276,10 @@ function transactionSections(title, transaction, connection) {
       section(
         `Call ${index + 1}: ${name}`,
         facts({
-          Call: call === undefined ? "It is too long to show." : json(call),
-          Result: result === undefined ? undefined : json(result),
+          Call: call === undefined ? "It is too long to show." : fieldsOf(call),
+          Result: result === undefined ? undefined : fieldsOf(result),
         }),
       ),
     ),
   ];
-}
-
-/** JSON that a member has shaped, with its invisible characters as escapes. */
-function json(value) {
-  return html("pre", { tabindex: "0" }, JSON.stringify(value, null, 2).replace(/[^\n -~]+/gu, escaped));
 }

@@ -2,6 +2,8 @@
 // never parsed as markup, and never becomes the name of an attribute or a style. It becomes a URL only
 // in the fragment of one of the dashboard's own pages, and as a link whose scheme the caller has checked.
 
+import { arrange, keyed, patch } from "./patch.js";
+
 const SVG = "http://www.w3.org/2000/svg";
 
 /** @type {(id: string) => any} The kind of element follows from the markup, which the compiler does not see. */
@@ -27,36 +29,22 @@ export function setText(element, text) {
   if (element.textContent !== wanted) element.textContent = wanted;
 }
 
-/** Shows untrusted text, isolated against bidirectional overrides, with the full text as tooltip. */
-export function quote(element, shown, whole = shown) {
-  let inner = element.firstElementChild;
-  if (inner === null || inner.tagName !== "BDI") {
-    inner = html("bdi");
-    element.replaceChildren(inner);
-  }
-  setText(inner, shown);
-  if (element.title !== whole) element.title = whole;
-}
+/** A link to one of the dashboard's pages. */
+export const link = (href, ...content) => html("a", { href }, ...content);
 
 const MEMBER = /^[\w.-]{1,64}$/;
 
 /** A link to the page of a member or validator. What cannot be a member's name, such as an index, stays text. */
 export function memberLink(name, text = name) {
-  return MEMBER.test(name) ? html("a", { href: `#member/${name}` }, text) : html("bdi", {}, text);
+  return MEMBER.test(name) ? link(`#member/${name}`, text) : html("bdi", {}, text);
 }
 
 /** Links to several members, with commas between them. */
 export const memberLinks = (names) => names.flatMap((name, index) => [index === 0 ? "" : ", ", memberLink(name)]);
 
-/** Replaces the children only if their text has changed, so that a link does not vanish under the pointer. */
-export function setParts(element, ...parts) {
-  const text = parts.map((part) => part.textContent ?? part).join("");
-  if (element.textContent !== text) element.replaceChildren(...parts);
-}
-
 /** Shows the link of a member in a cell. */
 export function showMember(cell, name, shown, title = name) {
-  setParts(cell, memberLink(name, shown));
+  patch(cell, memberLink(name, shown));
   if (cell.title !== title) cell.title = title;
 }
 
@@ -74,34 +62,28 @@ export function mark(element, name, value) {
 /** Renders one child per item, matched by key; existing children are updated in place. */
 export function each(parent, items, key, make, update) {
   const old = new Map(Array.from(parent.children, (child) => [child.dataset.key, child]));
-  let next = parent.firstElementChild;
-  for (const item of items) {
+  const all = Array.from(items);
+  const children = all.map((item) => {
     const name = String(key(item));
-    let child = old.get(name);
+    const child = old.get(name) ?? make(item);
     old.delete(name);
-    if (child === undefined) {
-      child = make(item);
-      child.dataset.key = name;
-    }
-    if (child === next) {
-      next = next.nextElementSibling;
-    } else {
-      parent.insertBefore(child, next);
-    }
-    update(child, item);
-  }
-  for (const gone of old.values()) gone.remove();
+    mark(child, "key", name);
+    return child;
+  });
+  arrange(parent, children);
+  children.forEach((child, index) => update(child, all[index]));
 }
 
-/** A button that copies the text of an element. `what` names that for screen readers. */
-export function copyButton(source, what) {
+/** A button that copies the text of an element, or the `text` for which that stands. `what` names it for screen readers. */
+export function copyButton(source, what, { text = undefined, beforeSelecting = () => {} } = {}) {
   const button = html("button", { type: "button", class: "small", "aria-label": `Copy ${what}` }, "Copy");
   button.addEventListener("click", async () => {
     try {
-      await navigator.clipboard.writeText(source.textContent);
+      await navigator.clipboard.writeText(text ?? source.textContent);
       setText(button, "Copied");
     } catch {
       // Pages on plain HTTP have no clipboard.
+      beforeSelecting();
       getSelection().selectAllChildren(source);
       setText(button, "Selected");
     }
@@ -118,29 +100,17 @@ export function row(columns) {
   return html("tr", {}, ...cells);
 }
 
-/** Fills the list of a section with lines of untrusted text, and hides the section if there are none. */
+/** Fills the list of a section with lines, each a text or an array of texts and nodes. It hides the section if there are none. */
 export function showLines(section, lines) {
   section.hidden = lines.length === 0;
-  each(
-    section.querySelector("ul"),
-    lines.entries(),
-    ([position]) => position,
-    () => html("li"),
-    (item, [, line]) => quote(item, line, ""),
-  );
-}
-
-/** Shows a link to one of the dashboard's pages, or hides it. */
-export function offerLink(id, isOffered, address) {
-  byId(id).hidden = !isOffered;
-  if (isOffered) byId(id).href = address;
+  patch(section.querySelector("ul"), ...lines.map((line) => html("li", {}, ...[line].flat())));
 }
 
 export const code = (text) => html("code", {}, text);
 export const note = (...parts) => html("p", { class: "quiet" }, ...parts);
 
 export function section(title, ...content) {
-  return html("section", {}, html("div", { class: "head" }, html("h2", {}, title)), ...content);
+  return keyed(title, html("section", {}, html("div", { class: "head" }, html("h2", {}, title)), ...content));
 }
 
 /** A list of the values that are defined, with their names. */
@@ -150,13 +120,19 @@ export function facts(values) {
     {},
     ...Object.entries(values)
       .filter(([, value]) => value !== undefined)
-      .flatMap(([name, value]) => [html("dt", {}, name), html("dd", { class: "foreign" }, value)]),
+      .flatMap(([name, value]) =>
+        [html("dt", {}, name), html("dd", { class: "foreign" }, value)].map((part) => keyed(name, part)),
+      ),
   );
 }
 
 export const wrapping = (...parts) => html("div", { class: "name" }, ...parts);
 export const tone = (name, text) => html("span", { "data-tone": name }, text);
-export const tableRow = (cells) => html("tr", {}, ...cells.map((cell) => html("td", {}, cell)));
+
+/** Its first cell tells it from the other rows, unless there is a `key`. */
+export function tableRow(cells, key = cells[0].textContent ?? cells[0]) {
+  return keyed(key, html("tr", {}, ...cells.map((cell) => html("td", {}, cell))));
+}
 
 export function table(headings, rows) {
   const head = html("tr", {}, ...headings.map((text) => html("th", { scope: "col" }, text)));

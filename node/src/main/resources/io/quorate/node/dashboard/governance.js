@@ -1,8 +1,10 @@
 // The members, their proposals, and the upgrade that they have approved.
 
-import { byId, each, html, mark, memberLinks, quote, row, setParts, setText, showLines, showMember } from "./dom.js";
+import { byId, each, html, mark, memberLinks, row, setText, showLines, showMember } from "./dom.js";
 import { clip, count, time, whole } from "./format.js";
 import { pendingChanges } from "./verdict.js";
+import { patch } from "./patch.js";
+import { quote } from "./text.js";
 
 const MAX_ACTION_LENGTH = 160;
 const MAX_ACTIONS = 6;
@@ -85,7 +87,7 @@ function fillCard(item, { id, status, actions, approvals, expiryMillis, failure 
     quote(rules, failure ?? "");
     return;
   }
-  setParts(
+  patch(
     rules,
     `power ${whole(approvals.power)}, quorum ${whole(approvals.quorumPower)} · approved: `,
     ...names(approvals.given),
@@ -110,7 +112,7 @@ export function showUpgrade({ upgrade }) {
     ...modules.map((module) => `${module.name} version ${module.version}`),
   ].join(", ");
   quote(byId("upgrade-plan"), `With the first epoch after ${time(timeMillis)}, once a quorum is ready: ${versions}.`);
-  setParts(
+  patch(
     byId("upgrade-ready"),
     "Ready: ",
     ...names(ready.given),

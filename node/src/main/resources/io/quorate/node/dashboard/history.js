@@ -44,11 +44,6 @@ export class History {
   }
 
   /** Clears the history: the node restarted, and may have another chain. */
-  clear() {
-    this.#blocks = [];
-    this.#begin = Infinity;
-  }
-
   /** Statistics of the last seconds; latencies in milliseconds, undefined where none is known. */
   figures(seconds) {
     const now = this.now();

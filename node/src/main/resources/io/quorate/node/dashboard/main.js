@@ -4,7 +4,7 @@
 import { ChainPages } from "./blocks.js";
 import { drawVotes, LatencyPlot, RatePlot } from "./charts.js";
 import { Connection } from "./connection.js";
-import { byId, each, html, mark, memberLink, setParts, setText } from "./dom.js";
+import { byId, each, html, mark, memberLink, setText } from "./dom.js";
 import { addEvidencePage, showSlashings } from "./evidence.js";
 import { ago, bytes, count, label, millis, percent, short, whole } from "./format.js";
 import {
@@ -22,6 +22,7 @@ import { addSearch } from "./search.js";
 import { Session } from "./session.js";
 import { showPeers, showStorage, showValidators } from "./tables.js";
 import { summarizeHealth, summarizeRound, summarizeTolerance } from "./verdict.js";
+import { patch } from "./patch.js";
 
 const TOKEN = "quorate.token";
 const PROPOSALS = 12;
@@ -40,6 +41,7 @@ let shown; // the round whose votes are shown
 let begunBefore = ""; // the newest one that had begun when last asked
 let chain = "";
 let identity; // the last answer of consensus.state on any page
+let lastBlock; // the height and id of the newest one that was seen
 let final = { height: 0, millis: 0 };
 
 /** Increases whenever a transaction may have changed the state: with each block that has one, and each connection. */
@@ -74,6 +76,7 @@ function storedToken() {
 async function opened() {
   changes++;
   try {
+    await requireSameChain();
     await connection.call("subscribe", { topic: "blocks" });
     await connection.call("subscribe", { topic: "evidence" });
   } catch (failure) {
@@ -82,11 +85,24 @@ async function opened() {
   for (const job of jobs) job.now();
 }
 
+/**
+ * Loads the page again if the node has come back without the last block that was seen, since all that any script remembers may be
+ * of another chain. The chain's id does not tell: a devnet that starts anew has the same one.
+ */
+async function requireSameChain() {
+  if (lastBlock !== undefined) {
+    const { id } = await connection.find("chain.block", { height: lastBlock.height, limit: 0 });
+    if (id !== lastBlock.id) location.reload();
+  }
+  lastBlock = await connection.call("chain.head");
+}
+
 function onEvent({ topic, height, event }) {
   if (topic === "evidence") {
     evidence.now();
     return;
   }
+  lastBlock = { height, id: event.id };
   finalized(height, event.timeMillis);
   if (event.transactionCount > 0) changes++;
   live.now();
@@ -191,12 +207,7 @@ const live = every(250, async () => {
     connection.call("consensus.recent", { fromHeight: history.next, rounds: ROUNDS }),
     connection.call("consensus.state"),
   ]);
-  if (recent.newestHeight !== undefined && recent.newestHeight + 1 < history.next) {
-    history.clear(); // the node came back with another chain
-    final = { height: 0, millis: 0 };
-  } else {
-    history.add(recent);
-  }
+  history.add(recent);
   state = latest;
   shown = roundToShow(recent.rounds.filter((round) => round.epoch === state.epoch)) ?? shown;
   showRound();
@@ -301,7 +312,7 @@ function showRound() {
   for (const step of byId("phases").children) mark(step, "now", step.dataset.phase === phase ? "yes" : "no");
   setText(byId("waiting"), note);
   setText(byId("round-title"), `View ${whole(shown.view)}`);
-  setParts(
+  patch(
     byId("round-place"),
     `epoch ${whole(shown.epoch)} · led by `,
     memberLink(nameOf(shown.leader)),

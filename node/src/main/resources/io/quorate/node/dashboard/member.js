@@ -2,9 +2,10 @@
 
 import { blockLink } from "./blocks.js";
 import { code, facts, html, note, section, table, tableRow, tone, wrapping } from "./dom.js";
-import { bytes, count, escaped, instant, percent, whole } from "./format.js";
+import { bytes, count, instant, percent, whole } from "./format.js";
 import { addBuiltPages } from "./pages.js";
 import { legend, Strip, tally } from "./participation.js";
+import { inline, lines } from "./text.js";
 
 const SEARCHED_BLOCKS = 100;
 const SHOWN_BLOCKS = 10;
@@ -53,7 +54,7 @@ function summary({ member, addresses }, validator, { totalPower }) {
         : "none in this epoch",
       Reputation: validator?.reputation === undefined ? undefined : percent(validator.reputation, 10_000),
       Budget: storage && `${bytes(Math.max(0, storage.balance))} of ${bytes(storage.budget)} left to write`,
-      Nodes: addresses.length === 0 ? undefined : code(addresses.map(escaped).join("\n")),
+      Nodes: addresses.length === 0 ? undefined : code(html("span", {}, ...lines(addresses.join("\n")))),
     }),
   );
 }
@@ -118,7 +119,7 @@ function keys({ member, consensusKey, nextConsensusKey, keys: listed, keyCount }
   const roleOf = ({ roles, instance, prefixes }) =>
     instance === undefined
       ? roles.join(", ")
-      : `instance ${instance}${prefixes.map((prefix) => ` "${escaped(prefix)}"`).join("")}`;
+      : html("span", {}, `instance ${instance}`, ...prefixes.flatMap((prefix) => [" ", code(inline(prefix))]));
   const rows = [
     ...(consensusKey === undefined || skip > 0 ? [] : [line("consensus", consensusKey)]),
     ...(nextConsensusKey === undefined || skip > 0 ? [] : [line("next consensus", nextConsensusKey)]),

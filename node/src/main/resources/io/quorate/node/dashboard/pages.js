@@ -1,8 +1,14 @@
-// Shows the page that the address names. Each page is a <main> element, and the node's own is the default.
+// Shows the page that the address names. Each page is a <main> element.
 
-import { byId, mark, setText } from "./dom.js";
+import { byId, link, mark, note, section, setText } from "./dom.js";
+import { patch } from "./patch.js";
+import { keepingPositions } from "./position.js";
+
+/** For how long after the pointer has moved onto a link its page does not change. */
+const AIM_MILLIS = 3_000;
 
 const routes = [];
+const visits = [];
 const menu = byId("applications");
 const offered = new Map();
 
@@ -14,9 +20,17 @@ export function addPages(route) {
   routes.push(route);
 }
 
+addPages(() => (["", "#node"].includes(location.hash) ? { page: "main", link: "to-node" } : undefined));
+
+function unknownAddress() {
+  const advice = note("Check the address, use the search field, or go to the ", link("#node", "page of the node"), ".");
+  patch(byId("find"), section("There is no page at this address", advice));
+  return { page: "find", title: "No such page" };
+}
+
 /** Shows the page that the address names, and returns it. */
 export function showPage() {
-  const { page, title, link } = routes.map((route) => route()).find(Boolean) ?? { page: "main", link: "to-node" };
+  const { page, title, link } = routes.map((route) => route()).find(Boolean) ?? unknownAddress();
   for (const main of document.querySelectorAll("main")) main.hidden = main.id !== page;
   mark(document.body, "page", page);
   if (title !== undefined) document.title = `${title} · Quorate`;
@@ -56,8 +70,16 @@ menu.addEventListener("keydown", ({ key }) => {
   menu.firstElementChild.focus();
 });
 
+let pointedAt = -Infinity;
+addEventListener("pointermove", ({ pointerType }) => {
+  if (pointerType === "mouse") pointedAt = performance.now();
+});
+
+/** A link must not move away while somebody aims at it. A pointer that only rests on one holds nothing up. */
+const isAimedAt = (page) => performance.now() - pointedAt < AIM_MILLIS && page.querySelector("a:hover") !== null;
+
 /**
- * Adds pages whose content is built from the node's answers. For a result of `route`, `build` returns the `sections`, and
+ * Adds pages whose content is built from the node's answers. For a result of `route`, `build` returns new `sections`, and
  * whether they are `complete`: final, so that no further call is needed. Returns a function that refreshes the one that is shown.
  */
 export function addBuiltPages(route, build, onError) {
@@ -68,13 +90,13 @@ export function addBuiltPages(route, build, onError) {
     const wanted = route();
     if (wanted === undefined || isComplete) return;
     const { sections, complete } = await build(wanted);
-    if (turn !== refreshes) return; // the user has moved on
-    isComplete = complete;
     const page = byId(wanted.page);
-    if (page.textContent !== sections.map((part) => part.textContent).join("")) page.replaceChildren(...sections);
+    if (turn !== refreshes || isAimedAt(page)) return;
+    isComplete = complete;
+    patch(page, ...sections);
   };
   addPages(route);
-  addEventListener("hashchange", () => {
+  visits.push(() => {
     isComplete = false;
     if (route() !== undefined) byId(route().page).replaceChildren();
     refresh().catch(onError);
@@ -82,7 +104,9 @@ export function addBuiltPages(route, build, onError) {
   return refresh;
 }
 
-addEventListener("hashchange", () => {
-  showPage().focus({ preventScroll: true });
-  scrollTo(0, 0);
-});
+addEventListener("hashchange", () =>
+  keepingPositions(() => {
+    for (const visit of visits) visit();
+    showPage().focus({ preventScroll: true });
+  }),
+);

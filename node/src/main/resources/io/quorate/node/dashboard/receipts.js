@@ -1,6 +1,7 @@
 // Saves receipts as files for quorate verify.
 
 import { html, setText } from "./dom.js";
+import { withState } from "./patch.js";
 
 /** Fetches the receipt that these parameters of chain.receipt name, and saves it. Rejects if the node gives none. */
 export async function saveReceipt(connection, parameters, file) {
@@ -21,5 +22,5 @@ export function receiptButton(connection, parameters, file) {
       setText(error, ` The node gave no receipt: ${failure.message}`),
     );
   });
-  return html("p", {}, button, error);
+  return withState(JSON.stringify(parameters), html("p", {}, button, error));
 }

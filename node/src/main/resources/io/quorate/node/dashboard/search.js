@@ -1,18 +1,29 @@
 // The field that finds a height, a name or an id, and the page for what it finds several or none of.
 
-import { byId, code, facts, html, memberLinks, note, section } from "./dom.js";
-import { escaped, whole } from "./format.js";
+import { byId, code, facts, html, link, memberLinks, note, section } from "./dom.js";
+import { whole } from "./format.js";
 import { addBuiltPages } from "./pages.js";
+import { inline } from "./text.js";
 
 const STALE = { consistency: "stale" };
 const PROPOSALS = 50;
 const MAX_PROPOSALS = 1000;
 
+const finders = [];
+
+/** Lets the search find more. `find` gets the text, and returns the `href` and `text` of each page that matches. */
+export function addFinder(find) {
+  finders.push(find);
+}
+
 /** Sets up the field. Returns a function that repeats the search which is shown. */
 export function addSearch(connection, onError) {
   byId("search").addEventListener("submit", (event) => {
     event.preventDefault();
-    location.hash = `#find/${encodeURIComponent(byId("search-text").value.trim())}`;
+    const text = byId("search-text").value.trim();
+    // The address of a page at any node of the chain also names one here.
+    const page = /^(?:https?:\/\/[^#\s]*)?(#[a-z]+(?:[/?]\S*)?)$/.exec(text)?.[1];
+    location.hash = page ?? `#find/${encodeURIComponent(text.toWellFormed())}`;
     byId("search-text").value = "";
   });
   const route = () =>
@@ -20,10 +31,12 @@ export function addSearch(connection, onError) {
   return addBuiltPages(route, async () => ({ sections: await search(connection), complete: true }), onError);
 }
 
-/** What was typed, without the ellipsis of a shortened id. */
+/** What was typed, without what sticks to a copied word: invisible characters, quotes, punctuation and the ellipsis of a shortened id. */
 function searched() {
   try {
-    return decodeURIComponent(location.hash.slice("#find/".length)).replace(/^(…|\.{3})|(…|\.{3})$/g, "");
+    return decodeURIComponent(location.hash.slice("#find/".length))
+      .replace(/\p{Cf}/gu, "")
+      .replace(/^[\s"'`“”‘’(<….]+|[\s"'`“”‘’)>….,;:]+$/g, "");
   } catch {
     return "";
   }
@@ -33,27 +46,30 @@ function searched() {
 async function search(connection) {
   const address = location.hash;
   const text = searched();
-  const digits = /^(?:0x)?([0-9a-f]{8,64})$/.exec(text.toLowerCase())?.[1];
-  const [head, ofMembers, ofChain, proposals] = await Promise.all([
+  // A number may be grouped, or broken over lines, and may follow the word that a command prints before it.
+  const compact = text.toLowerCase().replace(/^(?:block|height|transaction|tx|proposal|id)[\s:]+|^#|\s/g, "");
+  const digits = /^(?:0x)?([0-9a-f]{8,64})$/.exec(compact)?.[1];
+  const [head, proposals, ...matches] = await Promise.all([
     connection.call("chain.head"),
+    digits === undefined ? [] : findProposals(connection, digits),
     findMembers(connection, text, digits),
     digits === undefined ? [] : findOnChain(connection, digits),
-    digits === undefined ? [] : findProposals(connection, digits),
+    ...finders.map((find) => find(text)),
   ]);
   // The pages write heights with commas. A shortened id may look like a height that the chain is far from.
-  const height = /^\d{1,15}$/.test(text.replaceAll(",", "")) ? Number(text.replaceAll(",", "")) : undefined;
-  const isHeight = height !== undefined && (digits === undefined || (height <= head.height && !text.startsWith("0")));
+  const number = compact.replace(/[,_]/g, "");
+  const height = /^\d{1,15}$/.test(number) ? Number(number) : undefined;
+  const isHeight = height !== undefined && (digits === undefined || (height <= head.height && !number.startsWith("0")));
   const pages = [
     ...(isHeight ? [{ href: `#block/${height}`, text: `Block ${whole(height)}` }] : []),
-    ...ofMembers,
-    ...ofChain,
+    ...matches.flat(),
   ];
   if (pages.length === 1 && proposals.length === 0) {
     if (location.hash === address) location.replace(pages[0].href);
     return [];
   }
-  if (pages.length + proposals.length === 0) return [nothing(digits, head)];
-  const links = pages.map(({ href, text }) => html("li", {}, html("a", { href }, text)));
+  if (pages.length + proposals.length === 0) return [nothing(text, digits, head)];
+  const links = pages.map(({ href, text }) => html("li", {}, link(href, inline(text))));
   return [
     ...(links.length === 0 ? [] : [section("Matches", html("ul", {}, ...links))]),
     ...proposals.map(proposalSection),
@@ -83,7 +99,9 @@ async function findMembers(connection, text, digits) {
   ]);
   const begins = (key) => digits !== undefined && key.startsWith(digits);
   const names = new Set([
-    ...members.filter(({ name, owner }) => name === text || begins(owner)).map(({ name }) => name),
+    ...members
+      .filter(({ name, owner }) => name.toLowerCase() === text.toLowerCase() || begins(owner))
+      .map(({ name }) => name),
     ...validators.filter(({ publicKey }) => begins(publicKey)).map(({ name }) => name),
     ...peers.filter(({ id }) => text.length >= 8 && id.endsWith(text)).map(({ validator }) => validator),
     holder.member?.name,
@@ -108,18 +126,19 @@ function proposalSection({ id, status, actions, approvals }) {
     facts({
       Id: code(id),
       Status: status,
-      Actions: actions.map(escaped).join("\n"),
+      Actions: html("ul", {}, ...actions.map((action) => html("li", {}, inline(action)))),
       Approved: approvals && names(approvals.given),
       Missing: approvals && names(approvals.missing),
     }),
   );
 }
 
-function nothing(digits, { oldestHeight, height }) {
+function nothing(text, digits, { oldestHeight, height }) {
   if (digits === undefined) {
     return section(
-      "Not a height, a name or an id",
-      note("Enter a height, a member's name, or at least the first 8 hexadecimal digits of an id."),
+      "Not found",
+      html("p", {}, "Nothing here is named ", code(inline(text)), "."),
+      note("Enter a height, a name, or at least the first 8 hexadecimal digits of an id."),
     );
   }
   const range = `from height ${whole(oldestHeight)} to ${whole(height)}`;

@@ -1,10 +1,12 @@
 // The lists of validators and peers, and what the node stores.
 
 import { blockLink } from "./blocks.js";
-import { byId, each, facts, html, mark, pair, quote, row, setParts, setText, showMember } from "./dom.js";
+import { byId, each, facts, html, mark, pair, row, setText, showMember } from "./dom.js";
 import { bytes, clip, coarse, count, label, percent, short, time, whole } from "./format.js";
 import { legend, Strip, tally } from "./participation.js";
 import { connectionOf, summarizeUplink } from "./verdict.js";
+import { patch } from "./patch.js";
+import { quote } from "./text.js";
 
 const strips = new WeakMap();
 let viewsTitle = "";
@@ -113,7 +115,7 @@ export function showStorage({ databaseBytes, oldestHeight, newestHeight, snapsho
   const copies = snapshots.map(({ height, createdMillis }) =>
     html("li", {}, blockLink(height, `block ${whole(height)}`), `, taken ${time(createdMillis)}`),
   );
-  setParts(
+  patch(
     byId("stored"),
     facts({
       Blocks:

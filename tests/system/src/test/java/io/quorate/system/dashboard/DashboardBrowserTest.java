@@ -221,7 +221,7 @@ class DashboardBrowserTest {
     @Test
     void thePageSaysOnlyWhatTheNodeKnows(@TempDir Path directory) throws Exception {
         BrowserScript.runWithoutBrowser(
-                directory, "verdict.test.mjs", List.of("verdict.js", "participation.js", "dom.js", "format.js"));
+                directory, "verdict.test.mjs", List.of("verdict.js", "participation.js", "dom.js", "patch.js", "format.js"));
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -36,19 +37,14 @@ public final class BrowserScript implements AutoCloseable {
 
     /** Installs the scripts and their npm packages in a directory. */
     public static void install(Path directory) throws IOException, InterruptedException {
-        Programs.npm(
-                SOURCES,
-                directory,
-                "package.json",
-                "package-lock.json",
-                "browser.js",
-                "devnet.js",
-                "network.js",
-                "passkey.js",
-                "platform.js",
-                "requests.js",
-                "token.js",
-                "tutorial.js");
+        try (Stream<Path> files = Files.list(SOURCES)) {
+            Programs.npm(
+                    SOURCES,
+                    directory,
+                    files.filter(Files::isRegularFile)
+                            .map(file -> file.getFileName().toString())
+                            .toArray(String[]::new));
+        }
     }
 
     /** Runs unit tests of the dashboard's own files with Node.js, without a browser. */

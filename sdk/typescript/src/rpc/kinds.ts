@@ -40,6 +40,7 @@ export const METHOD_KINDS = new Map<string, "READ" | "QUERY" | "SUBMIT" | "SIGNE
   ["log.find", "READ"],
   ["log.get", "READ"],
   ["log.list", "READ"],
+  ["log.locate", "READ"],
   ["log.read", "READ"],
   ["log.share", "SIGNED_WRITE"],
   ["log.trim", "SIGNED_WRITE"],

@@ -65,6 +65,21 @@ function untilSays(page, selector, text) {
   return until(page, ([where, what]) => document.querySelector(where)?.textContent.includes(what), [selector, text]);
 }
 
+/** The result of a method at a node that needs no token. */
+async function call(url, method, params) {
+  const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params });
+  const { result, error } = await (await fetch(url, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body })).json();
+  assert.equal(error, undefined);
+  return result;
+}
+
+/** Searches for a text, and waits until the page or the part that a selector names is shown and says something. */
+async function search(page, text, selector, expected) {
+  await page.getByRole('searchbox').fill(text);
+  await page.getByRole('searchbox').press('Enter');
+  await untilSays(page, `${selector}:not([hidden], [hidden] *)`, expected);
+}
+
 /** Follows a link of the menu of applications. */
 async function openApplication(page, link) {
   await page.locator('#applications summary').click();
@@ -139,4 +154,4 @@ function run(test) {
   });
 }
 
-module.exports = { addAuthenticator, ask, assertReadable, inspect, open, openApplication, until, untilSays, run };
+module.exports = { addAuthenticator, ask, assertReadable, call, inspect, open, openApplication, search, until, untilSays, run };

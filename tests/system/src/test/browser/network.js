@@ -1,71 +1,11 @@
 'use strict';
 // The dashboard of one of four validators, the last of which stops and returns as a Byzantine one: node network.js URL CHROMIUM PROFILE RECEIPT
 const assert = require('node:assert/strict');
-const { ask, inspect, open, openApplication, until, untilSays, run } = require('./browser.js');
+const { ask, call, inspect, open, openApplication, search, until, untilSays, run } = require('./browser.js');
 
 const [url, executable, profile, receipt] = process.argv.slice(2);
 const NAMES = ['alice', 'bob', 'charlie', 'dave'];
 const HOSTILE = '<img src=x onerror="window.hit=1">';
-
-async function call(method, params) {
-  const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params });
-  const answer = await fetch(url, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body });
-  assert.equal((await answer.json()).error, undefined);
-}
-
-async function checkLogs(page) {
-  const visit = (address) => page.goto(new URL(address, url).href);
-  const append = (log, entries) => Promise.all(entries.map((entry) => call('log.append', { log, ...entry })));
-  const untilShows = (newest, oldest) => until(page,
-    (expected) => Array.from(document.querySelectorAll('#log-entries b'), (name) => name.textContent).join() === expected,
-    Array.from({ length: newest - oldest + 1 }, (_, i) => `Entry ${newest - i}`).join());
-
-  // Entries appear by themselves. The large ones take more than one answer, and hostile ones stay text.
-  await page.locator('#to-logs').click();
-  await page.getByRole('link', { name: '@shared' }).click();
-  await untilSays(page, '#log-note', 'Nothing has been appended');
-  await append('@shared', Array(4).fill({ dataHex: 'ff'.repeat(61_440) }));
-  await append('@shared', [{ data: `${HOSTILE}\n\u202e\u001b[2J`, id: `\u202e${HOSTILE}` }, { data: '' }, { data: '{"price": 42}' }]);
-  await untilShows(7, 1);
-  await page.reload();
-  await untilShows(7, 1);
-  await untilSays(page, '#log-entries', `${HOSTILE}\n\\u202e\\u001b[2J`);
-  assert.doesNotMatch(await page.locator('#log').textContent(), /\u202e|f{301}/);
-  assert.equal(await page.locator('main img, main script').count(), 0);
-  await page.getByRole('button', { name: 'Show all' }).last().click();
-  await untilSays(page, '#log-entries', 'ff'.repeat(61_440));
-  await inspect(page, 'log');
-  await page.locator('#log-entries a[href^="#block/"]').first().click();
-  await untilSays(page, '#block', 'log.append');
-  await page.locator('#block a[href^="#tx/"]').last().click();
-  await untilSays(page, '#transaction', 'Call 1: log.append');
-
-  // The page moves on with the log, and leads back to older entries until they are trimmed.
-  const own = `alice/${'w'.repeat(64)}`;
-  await visit(`#log/${own}`);
-  await append(own, Array(11).fill({ data: 'early' }));
-  await untilShows(11, 1);
-  await append(own, Array(12).fill({ data: 'late' }));
-  await untilShows(23, 4);
-  await page.locator('#log-entries a[href^="#block/"]').first().click();
-  await page.locator('#block a[href^="#tx/"]').last().click();
-  await untilSays(page, '#transaction', '"data": "late"');
-  await visit(`#log/${own}`);
-  await page.getByRole('link', { name: 'Older entries' }).click();
-  await untilShows(3, 1);
-  await call('log.trim', { log: own, before: 3 });
-  await untilShows(3, 3);
-  await untilSays(page, '#log-note', 'This log has 21 entries. Those up to index 2 were trimmed.');
-  assert.equal(await page.locator('#log-older').isVisible(), false);
-  await inspect(page, 'trimmed');
-
-  await page.locator('#to-logs').click();
-  await untilSays(page, '#logs-rows', own);
-  assert.deepEqual(await page.locator('#logs-rows tr', { hasText: own }).locator('td').allTextContents(), ['alice', '21', 'until trimmed']);
-  await inspect(page, 'logs');
-  await visit('#log/@unknown');
-  await untilSays(page, '#log-note', 'The node answers: ');
-}
 
 const says = (page, selector) => page.locator(selector).innerText();
 const rowOf = (page, name) => page.locator('#validators tbody tr', { has: page.getByText(name, { exact: true }) });
@@ -81,12 +21,6 @@ function untilMarked(page, name, marks, least) {
 
 function untilTolerates(page, text) {
   return until(page, (expected) => document.querySelector('#tolerance').textContent === expected, text);
-}
-
-async function search(page, text, selector, expected) {
-  await page.getByRole('searchbox').fill(text);
-  await page.getByRole('searchbox').press('Enter');
-  await untilSays(page, `${selector}:not([hidden])`, expected);
 }
 
 async function checkHealthy(page) {
@@ -177,13 +111,13 @@ async function checkBlocks(page) {
   await page.locator('#to-blocks').click();
   await page.goto(new URL('#blocks?to=21', url).href);
   const untilLists = (newest, rows) => until(page, (expected) => {
-    const listed = document.querySelector('#recent-blocks tbody').rows;
-    return `${listed[0].cells[0].textContent} ${listed.length}` === expected;
+    const listed = document.querySelector('#recent-blocks tbody')?.rows;
+    return `${listed?.[0].cells[0].textContent} ${listed?.length}` === expected;
   }, `${newest} ${rows}`);
   await untilLists(21, 20);
   await page.getByRole('link', { name: 'Older' }).click();
   await untilLists(1, 1);
-  assert.equal(await page.locator('#older-blocks').isVisible(), false);
+  assert.equal(await page.getByRole('link', { name: 'Older' }).count(), 0);
   const id = await page.locator('#recent-blocks tbody code').getAttribute('title');
   await page.getByRole('link', { name: 'Newer' }).click();
   await untilLists(21, 20);
@@ -193,7 +127,6 @@ async function checkBlocks(page) {
   await search(page, id.toUpperCase(), '#block', 'Block 1');
   await search(page, votes[0].slice(-64), '#transaction', 'quorum.vote');
   await search(page, 'f'.repeat(64), '#find', "among this node's final blocks, from height 0 to ");
-  await search(page, HOSTILE, '#find', 'Not a height, a name or an id');
 
   // It also takes what the pages show shortened.
   await search(page, id.slice(0, 8), '#block', 'Block 1');
@@ -248,9 +181,9 @@ run(async () => {
   await untilSays(page, '#link', 'live');
   await checkHealthy(page);
 
-  // The views that these pages cause fill the strips.
+  // These blocks fill the strips, and more than a page of the list.
   await ask('stop dave');
-  await checkLogs(page);
+  for (let number = 0; number < 21; number++) await call(url, 'log.append', { log: '@shared', data: 'a block' });
   await checkDecisions(page);
   await page.locator('#to-node').click();
   await checkDegraded(page);

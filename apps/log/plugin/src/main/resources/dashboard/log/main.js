@@ -16,6 +16,7 @@ const NAME = String.raw`((?:@|[\w.-]{1,64}/)[\w.-]{1,64})`;
 
 /** The entries that were shown last, oldest first. They never change, so a refresh fetches only the others. */
 let known = { log: "", entries: [] };
+let genesis;
 
 /** What the address names, if it is one of these pages. */
 function route() {
@@ -74,6 +75,7 @@ async function entryList({ title, log, from, last }) {
   const end = Math.min(newest, ascends ? Math.max(oldest, from) + ENTRIES - 1 : (last ?? newest));
   const first = Math.max(oldest, from ?? end - ENTRIES + 1);
   const entries = await read(log, first, end);
+  genesis ??= await connection.find("chain.block", { height: 0, limit: 0 });
   const items = (ascends ? entries : [...entries].reverse()).map((entry) => entryItem(log, entry));
   // Paging keeps the direction, so the link that goes on is the one at the end of the page.
   const address = `#log/${log}`;
@@ -145,8 +147,9 @@ function entryItem(log, { index, member, height, timeMillis, id, data, dataHex, 
     { class: "head quiet" },
     link(`#log/${log}?from=${index}`, html("b", {}, `Entry ${whole(index)}`)),
     html("span", {}, "by ", memberLink(member)),
-    blockLink(height, `block ${whole(height)}`),
-    link(`#log/${log}?transaction=${index}`, "transaction"),
+    ...(timeMillis <= genesis.timeMillis
+      ? [html("span", {}, `block ${whole(height)} of an earlier chain`)]
+      : [blockLink(height, `block ${whole(height)}`), link(`#log/${log}?transaction=${index}`, "transaction")]),
     html("span", {}, instant(timeMillis)),
     html("span", {}, bytes(dataHex.length / 2) + (data === undefined ? ", in hexadecimal" : "")),
     id === undefined ? "" : html("span", { class: "foreign" }, "id ", code(inline(id))),

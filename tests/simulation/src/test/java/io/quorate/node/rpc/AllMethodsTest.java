@@ -117,6 +117,7 @@ class AllMethodsTest extends LedgerRpcFixture {
                 List.of("log.append", "['@shared', 'y', 'id']"),
                 List.of("log.append", "['own', 'x']"),
                 List.of("log.find", "['@shared', 'id']"),
+                List.of("log.locate", "['@shared', 1]"),
                 List.of("log.read", "['@shared']"),
                 List.of("log.trim", "['own', 2]"),
                 List.of("log.list", "[]"),

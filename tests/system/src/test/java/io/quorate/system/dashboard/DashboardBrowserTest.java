@@ -119,6 +119,21 @@ class DashboardBrowserTest {
     }
 
     @Test
+    void aReaderReachesEveryEntryAndNoRefreshDisturbsThem(@TempDir Path directory) throws Exception {
+        try (InProcessCluster cluster =
+                        InProcessCluster.in(directory).developmentChain("dev").start();
+                BrowserScript script = BrowserScript.start(
+                        installed, "reading.js", cluster.node("alice").rpcUrl() + "/")) {
+            script.awaitSuccess();
+        }
+    }
+
+    @Test
+    void onlyWhatCannotBeSeenIsReplaced(@TempDir Path directory) throws Exception {
+        BrowserScript.runWithoutBrowser(directory, "unseen.test.mjs", List.of("unseen.js"));
+    }
+
+    @Test
     void theDashboardWorksWithoutAnyApplication(@TempDir Path directory) throws Exception {
         // Java looks for a resource on the boot class path first, so this empty list hides that of the program.
         Path list = directory.resolve(Applications.LIST);
@@ -221,7 +236,9 @@ class DashboardBrowserTest {
     @Test
     void thePageSaysOnlyWhatTheNodeKnows(@TempDir Path directory) throws Exception {
         BrowserScript.runWithoutBrowser(
-                directory, "verdict.test.mjs", List.of("verdict.js", "participation.js", "dom.js", "patch.js", "format.js"));
+                directory,
+                "verdict.test.mjs",
+                List.of("verdict.js", "participation.js", "dom.js", "patch.js", "format.js"));
     }
 
     @Test

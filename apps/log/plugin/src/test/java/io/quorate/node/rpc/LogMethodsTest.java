@@ -357,6 +357,20 @@ class LogMethodsTest extends HistoryFixture {
     }
 
     @Test
+    void anEntryLeadsToTheCallThatHasAppendedIt() {
+        batch("a", 300, at -> "x");
+        rpc.result("log.trim", "['a',2]");
+
+        JsonNode found = rpc.result("log.locate", "['a',260]");
+
+        assertThat(found.get("txId").asText())
+                .isEqualTo(rpc.node.submitted().get(1).id().toString());
+        assertThat(found.get("operation").asInt()).isEqualTo(3);
+        assertThat(rpc.error("log.locate", "['a',1]").at("/data/code").asText()).isEqualTo("TRIMMED");
+        assertThat(rpc.error("log.locate", "['a',301]").get("message").asText()).contains("ends at index 300");
+    }
+
+    @Test
     void badInputNamesTheParameterAndSendsNothing() {
         String[][] cases = {
             {"log.append", "['a']", "data"},

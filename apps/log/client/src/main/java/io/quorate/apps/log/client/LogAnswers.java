@@ -201,6 +201,16 @@ public final class LogAnswers {
 
             @Doc(AsOf.DOC) AsOf asOf) {}
 
+    /** The call that has appended an entry. */
+    public record Located(
+            @Doc(LOG) String log,
+            @Doc("the entry's index") long index,
+            @Doc("its block") Height height,
+            @Doc("its transaction") TransactionId txId,
+
+            @Doc("the position of its call in the transaction, from 0")
+            int operation) {}
+
     /** Consecutive entries of a log. */
     public record EntryPage(
             @Doc(LOG) String log,

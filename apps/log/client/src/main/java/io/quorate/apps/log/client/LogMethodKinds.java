@@ -15,6 +15,7 @@ final class LogMethodKinds {
             case "log.find" -> MethodKind.READ;
             case "log.get" -> MethodKind.READ;
             case "log.list" -> MethodKind.READ;
+            case "log.locate" -> MethodKind.READ;
             case "log.read" -> MethodKind.READ;
             case "log.share" -> MethodKind.SIGNED_WRITE;
             case "log.trim" -> MethodKind.SIGNED_WRITE;

@@ -28,6 +28,7 @@ public final class LogNodePlugin implements NodePlugin {
         rpc.addMethods(
                 new LogWriteMethods(rpc, logs, metrics),
                 new LogReadMethods(rpc.reads(), logs),
+                new LogLocateMethod(rpc.reads(), logs),
                 new AttestationMethods(rpc, logs, ConcurrentHashMap.newKeySet()));
         rpc.addClaimKind(LogReceiptParameters.kind(logs));
         rpc.addTopic(LogTopic.of(logs));

@@ -31,10 +31,6 @@ class CallScopeTest extends ProductionChainCommands {
         assertThat(as("tally", "call kv {'put':{'key':'alice/day-1'}}").err()).contains("requires the scope call:kv");
         assertThat(as("tally", "call members {}").err()).contains("requires the scope call:members");
         assertThat(as("tally", "kv put day-1 x").err()).contains("requires the scope write:INSTANCE");
-        assertThat(cluster.basePath("alice").resolve("tokens/tally.json"))
-                .as("a form with which the previous release starts")
-                .content()
-                .contains("\"vote:call:alice/tally:counter\"");
 
         output("instance revoke tally");
         assertThat(as("tally", "call counter 'a'").err()).contains("\"alice/tally\" is revoked");

@@ -63,22 +63,7 @@ public final class InstanceAnswers {
             @Doc("the prefixes under which it may write") List<String> prefixes,
             @Doc("whether its key is revoked") boolean revoked) {}
 
-    public record ListedInstance(
-            Instance instance,
-            @Doc("deprecated: no release sends it") Optional<UnsentVote> vote) {
-        public ListedInstance(Instance instance) {
-            this(instance, Optional.empty());
-        }
-    }
-
-    /** The OpenRPC document of 0.3.0 declares these fields, so clients that are generated from it may name them. */
-    public record UnsentVote(
-            @Doc("unused") String instanceId,
-            @Doc("unused") String key,
-            @Doc("unused") String value,
-            @Doc("unused") long weight,
-            @Doc("unused") long height,
-            @Doc("unused") String txId) {}
+    public record ListedInstance(Instance instance) {}
 
     public record Instances(
             @Doc("this page of instances") @Values(max = PAGE)

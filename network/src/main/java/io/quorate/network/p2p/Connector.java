@@ -123,7 +123,7 @@ final class Connector implements AutoCloseable {
         this.book = book;
         this.handshakeScopes = new HandshakeScopes(book, peerTable);
         this.random = random;
-        this.tls = Tls.withExtensions(NodeCertificate.of(identity.nodeKey()));
+        this.tls = Tls.forPeers(NodeCertificate.of(identity.nodeKey()));
         int slots = config.limits().handshakes();
         this.handshakes = limits.capacity(
                 Resource.PEER_HANDSHAKES, Limit.of(Level.MEMBERS, slots).and(Level.HANDSHAKES, slots));

@@ -204,6 +204,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         }
         Hello theirs = Hello.decode(encoded);
         Optional<ConnectionRefusal> refusal = theirs.refusal(environment.identity(), peer)
+                .or(() -> Tls.hasPeerProtocol(ctx.pipeline()) ? Optional.empty() : Optional.of(tooOld(theirs)))
                 .or(() -> environment
                         .peerTable()
                         .refusal(peer, inbound(), theirs, ctx.channel().remoteAddress()));
@@ -217,6 +218,13 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         } else {
             refuse(ctx, refusal.get());
         }
+    }
+
+    private static ConnectionRefusal tooOld(Hello theirs) {
+        return ConnectionRefusal.of(
+                ConnectionRefusal.Cause.VERSION,
+                "The peer runs " + theirs.software() + ", and this node needs 0.6.0 or later:"
+                        + " upgrade all nodes to 0.6.0 before any to a later release");
     }
 
     private void accepted(ChannelHandlerContext ctx, PeerId peer) {

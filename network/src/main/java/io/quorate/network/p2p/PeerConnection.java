@@ -24,7 +24,6 @@ import io.quorate.network.p2p.discovery.PeerRecord;
 import io.quorate.network.p2p.discovery.PeersMessage;
 import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Hello;
-import io.quorate.network.p2p.identity.Tls;
 import io.quorate.network.transport.Origin;
 import io.quorate.network.transport.Transport;
 import io.quorate.protocol.limits.Lease;
@@ -87,7 +86,6 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     private final Optional<PublicKey> provenKey;
 
     private final Origin origin;
-    private final boolean hasExtensions;
     private final SendScheduler<WireEncoding.Encoded>.Outlet outlet;
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
     private final AtomicLong bytesIn = new AtomicLong();
@@ -135,7 +133,6 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         this.inbound = inbound;
         this.hello = hello;
         this.origin = Origin.of(channel.remoteAddress());
-        this.hasExtensions = Tls.hasExtensions(channel.pipeline());
         this.scope = scopeOf(Principal.PUBLIC);
         this.outlet = environment.sending().open(new SendSocket());
         channel.closeFuture().addListener(closed -> releaseOutlet());
@@ -152,11 +149,6 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         @Override
         public ResourceScope scope() {
             return scope;
-        }
-
-        @Override
-        public boolean hasExtensions() {
-            return hasExtensions;
         }
 
         @Override
@@ -244,10 +236,6 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         return id;
     }
 
-    boolean hasExtensions() {
-        return hasExtensions;
-    }
-
     boolean inbound() {
         return inbound;
     }
@@ -300,7 +288,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     /** Tells the peer that a second process has one of its keys, because only its operator can stop that. Any thread. */
     void noticeClone() {
         channel.eventLoop().execute(() -> {
-            if (!closing && channel.isWritable() && Tls.takesCloneNotices(channel.pipeline())) {
+            if (!closing && channel.isWritable()) {
                 writeControl(FrameKind.CLONE, new byte[0]);
             }
         });

@@ -151,11 +151,6 @@ public final class PeerNetwork implements Network, AutoCloseable {
     }
 
     @Override
-    public boolean hasExtensions(PeerId peer) {
-        return peerTable.find(peer).filter(PeerConnection::hasExtensions).isPresent();
-    }
-
-    @Override
     public boolean isOnItsWay(PeerId peer, BlockId block, Duration transit) {
         return peerTable
                 .find(peer)

@@ -15,6 +15,7 @@ import io.quorate.network.p2p.discovery.PeerRecord;
 import io.quorate.network.p2p.discovery.PeersMessage;
 import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Hello;
+import io.quorate.network.p2p.identity.Identity;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.limits.LimitTree;
@@ -37,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -574,6 +576,26 @@ class HostilePeerTest {
                         .isEqualTo("incompatible protocol versions. The peer uses "
                                 + (i < 2 ? "an unknown handshake format" : "version 1")
                                 + ", this node version 3: run the same release of quorate on both");
+            }
+            assertThat(alice.faults()).isEmpty();
+        }
+    }
+
+    @Test
+    void aPeerOfAReleaseThatIsTooOldIsRefusedWithTheWayToUpgrade() throws Exception {
+        Identity old = new Identity(TestPeer.key(9), TestPeer.CHAIN, SignatureSchemes.ed25519(), Optional.empty());
+        List<String[]> offers = List.of(new String[0], new String[] {"quorate/3.1"});
+        try (TestPeer alice = TestPeer.start(1)) {
+            for (int i = 0; i < offers.size(); i++) {
+                try (RawPeer other = new RawPeer(9, alice.socket(), offers.get(i))) {
+                    other.send(
+                            FrameKind.HELLO,
+                            Hello.of(old, 1, 1, "quorate/0.5.0", "old").encode());
+                    assertThat(other.readToTheEnd()).contains(FrameKind.REFUSE);
+                }
+                assertThat(alice.awaitNth(i + 1, Event.Refused.class, event -> true)
+                                .reason())
+                        .contains("The peer runs quorate/0.5.0", "upgrade all nodes to 0.6.0");
             }
             assertThat(alice.faults()).isEmpty();
         }

@@ -26,6 +26,7 @@ import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -44,6 +45,10 @@ final class RawPeer implements AutoCloseable {
     private final DataOutputStream out;
 
     RawPeer(int number, InetSocketAddress to) throws IOException {
+        this(number, to, new String[] {Tls.PEER_PROTOCOL});
+    }
+
+    RawPeer(int number, InetSocketAddress to, String[] protocols) throws IOException {
         this.key = TestPeer.key(number);
         tcp.setReceiveBufferSize(64 * 1024);
         tcp.connect(to, TIMEOUT_MS);
@@ -51,6 +56,9 @@ final class RawPeer implements AutoCloseable {
                 .getSocketFactory()
                 .createSocket(tcp, to.getHostString(), to.getPort(), true);
         socket.setEnabledProtocols(new String[] {Tls.VERSION});
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setApplicationProtocols(protocols);
+        socket.setSSLParameters(parameters);
         socket.setSoTimeout(TIMEOUT_MS);
         socket.startHandshake();
         this.in = new DataInputStream(socket.getInputStream());

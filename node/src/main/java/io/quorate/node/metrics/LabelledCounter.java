@@ -1,6 +1,7 @@
 package io.quorate.node.metrics;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Meter.MeterProvider;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.util.List;
@@ -14,9 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class LabelledCounter {
     static final String OTHER = "other";
 
-    private final MeterRegistry registry;
-    private final String name;
-    private final String help;
+    private final MeterProvider<Counter> provider;
     private final List<String> labels;
     private final int cap;
 
@@ -24,9 +23,7 @@ final class LabelledCounter {
     private final Map<List<String>, Counter> counters = new ConcurrentHashMap<>();
 
     LabelledCounter(MeterRegistry registry, String name, String help, List<String> labels, int cap) {
-        this.registry = registry;
-        this.name = name;
-        this.help = help;
+        this.provider = Counter.builder(name).description(help).withRegistry(registry);
         this.labels = labels;
         this.cap = cap;
     }
@@ -59,6 +56,6 @@ final class LabelledCounter {
         for (int i = 0; i < labels.size(); i++) {
             tags = tags.and(labels.get(i), values.get(i));
         }
-        return Counter.builder(name).description(help).tags(tags).register(registry);
+        return provider.withTags(tags);
     }
 }

@@ -49,7 +49,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * All metrics of a node, whose descriptions become metrics.md. Thread-safe. Every method is cheap enough for the
@@ -119,12 +118,10 @@ public final class NodeMetrics implements AutoCloseable {
                     "consensus.nullified.views",
                     "Nullified views, by the reason for which this node gave them up: "
                             + "leader_timeout, view_timeout, invalid_proposal, proposal_rejected, leader_inactive, "
-                            + "leader_clock_ahead, or other_validators if it had not. The reason leader_nullified stays at"
-                            + " 0, and a later release will remove it",
+                            + "leader_clock_ahead, or other_validators if it had not",
                     "reason")
-            .startingAtZero(Stream.concat(
-                            Arrays.stream(NullifyReason.values()).map(NullifyReason::label),
-                            Stream.of("leader_nullified"))
+            .startingAtZero(Arrays.stream(NullifyReason.values())
+                    .map(NullifyReason::label)
                     .toArray(String[]::new));
     final LabelledCounter votesMissing = labelled(
             "consensus.vote.missing",

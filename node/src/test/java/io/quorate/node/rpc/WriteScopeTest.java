@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -107,15 +108,18 @@ class WriteScopeTest extends TokenFixture {
     }
 
     @Test
-    void theScopeOutlivesARestartInAFormThatThePreviousReleaseAccepts() throws IOException {
-        stop();
-        start();
+    void theScopeOutlivesARestartAlsoInTheFormOfOlderFiles() throws IOException {
+        Path file = directory.resolve("tokens/shop.json");
+        String stored = Files.readString(file);
+        assertThat(stored).contains("[\"write:alice/shop\"]");
+        for (String content : List.of(stored, stored.replace("write:", "vote:write:"))) {
+            stop();
+            Files.writeString(file, content);
+            start();
 
-        assertThat(call(OPERATOR, "token.list", "[]").at("/result/tokens/0/scopes"))
-                .hasToString("[\"write:alice/shop\"]");
-        assertThat(RpcHarness.parse(Files.readString(directory.resolve("tokens/shop.json")))
-                        .at("/token/scopes"))
-                .hasToString("[\"vote:write:alice/shop\"]");
+            assertThat(call(OPERATOR, "token.list", "[]").at("/result/tokens/0/scopes"))
+                    .hasToString("[\"write:alice/shop\"]");
+        }
         assertThat(create("odd", "['vote:write:alice/shop']")
                         .at("/error/message")
                         .asText())

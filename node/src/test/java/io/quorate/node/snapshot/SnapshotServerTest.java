@@ -81,11 +81,6 @@ class SnapshotServerTest {
         }
 
         @Override
-        public boolean hasExtensions(PeerId peer) {
-            return hasExtensions;
-        }
-
-        @Override
         public void broadcast(Message message) {}
 
         @Override
@@ -104,7 +99,6 @@ class SnapshotServerTest {
     private long nanosPerAnswer;
     private int longEntries;
     private long stateBytes;
-    private boolean hasExtensions;
 
     @BeforeEach
     void open() {
@@ -220,11 +214,7 @@ class SnapshotServerTest {
                 new Height(10), StateKey.of("long").toBytes(), StateKey.of("m").toBytes());
         IntSupplier entries = () -> ((Part) answer(request)).entries().size();
 
-        assertThat(IntStream.generate(entries).limit(2).boxed().toList())
-                .as("for the previous release")
-                .containsExactly(4, 4);
-        hasExtensions = true;
-        assertThat(IntStream.generate(entries).limit(4).boxed().toList()).containsExactly(8, 16, 32, 32);
+        assertThat(IntStream.generate(entries).limit(5).boxed().toList()).containsExactly(4, 8, 16, 32, 32);
         pass(1);
         assertThat(entries.getAsInt()).isEqualTo(4);
     }

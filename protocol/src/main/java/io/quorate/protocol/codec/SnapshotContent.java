@@ -18,7 +18,7 @@ public sealed interface SnapshotContent {
     /** A part ends with the entry that brings its keys and values to this many bytes. */
     int PART_BYTES = 256 * 1024;
 
-    /** A part for a peer with the extensions may be this many times as long. */
+    /** A part for a peer that asks promptly may be this many times as long. */
     int MAX_PART_FACTOR = 8;
 
     /** The most entries of a part. Keys are distinct, so too few are shorter than three bytes to put more into {@link #PART_BYTES}. */

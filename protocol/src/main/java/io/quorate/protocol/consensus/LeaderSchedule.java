@@ -5,7 +5,9 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -26,37 +28,25 @@ public final class LeaderSchedule {
     /** The number of views, back from the latest one asked for, whose leaders are cached. */
     public static final int WINDOW = 4_096;
 
-    private final long[] weights;
+    private final BigInteger[] weights;
+    private final BigInteger total;
     /** The rank of each validator when ties are broken. */
     private final int[] ties;
 
     private final long[] led;
-    /**
-     * The lag of each validator, {@code t * w_i - led_i * W}, as a number of 128 bits. The rule keeps it between -W and
-     * W.
-     */
-    private final long[] lagHigh;
+    /** The lag of each validator, {@code t * w_i - led_i * W}. The rule keeps it between -W and W. */
+    private final BigInteger[] lags;
 
-    private final long[] lagLow;
-    private final long totalHigh;
-    private final long totalLow;
     private final int[] recent = new int[WINDOW];
     private long latest;
 
-    private LeaderSchedule(long[] weights, int[] ties) {
+    private LeaderSchedule(BigInteger[] weights, int[] ties) {
         this.weights = weights;
+        this.total = Arrays.stream(weights).reduce(BigInteger.ZERO, BigInteger::add);
         this.ties = ties;
         this.led = new long[weights.length];
-        this.lagHigh = new long[weights.length];
-        this.lagLow = new long[weights.length];
-        long high = 0;
-        long low = 0;
-        for (long weight : weights) {
-            low += weight;
-            high += carry(low, weight);
-        }
-        this.totalHigh = high;
-        this.totalLow = low;
+        this.lags = new BigInteger[weights.length];
+        Arrays.fill(lags, BigInteger.ZERO);
     }
 
     /**
@@ -76,7 +66,8 @@ public final class LeaderSchedule {
                 throw new IllegalArgumentException("an effective weight is at least 1, not " + weight);
             }
         }
-        return new LeaderSchedule(weights.stream().mapToLong(Long::longValue).toArray(), ties(seed, weights.size()));
+        return new LeaderSchedule(
+                weights.stream().map(BigInteger::valueOf).toArray(BigInteger[]::new), ties(seed, weights.size()));
     }
 
     private static int[] ties(Hash seed, int size) {
@@ -125,9 +116,8 @@ public final class LeaderSchedule {
     private void step() {
         int leader = -1;
         for (int i = 0; i < weights.length; i++) {
-            lagLow[i] += weights[i];
-            lagHigh[i] += carry(lagLow[i], weights[i]);
-            if (isPositive(lagHigh[i], lagLow[i]) && (leader < 0 || isBefore(i, leader))) {
+            lags[i] = lags[i].add(weights[i]);
+            if (lags[i].signum() > 0 && (leader < 0 || isBefore(i, leader))) {
                 leader = i;
             }
         }
@@ -136,9 +126,7 @@ public final class LeaderSchedule {
             throw new IllegalStateException("no validator is due to lead view " + (latest + 1));
         }
         led[leader]++;
-        long borrow = Long.compareUnsigned(lagLow[leader], totalLow) < 0 ? 1 : 0;
-        lagLow[leader] -= totalLow;
-        lagHigh[leader] -= totalHigh + borrow;
+        lags[leader] = lags[leader].subtract(total);
         latest++;
         recent[slot(latest)] = leader;
     }
@@ -148,22 +136,9 @@ public final class LeaderSchedule {
      * (led_b + 1) / w_b}. The seed decides between equal deadlines.
      */
     private boolean isBefore(int a, int b) {
-        int byDeadline = compareProducts(led[a] + 1, weights[b], led[b] + 1, weights[a]);
+        int byDeadline = BigInteger.valueOf(led[a] + 1)
+                .multiply(weights[b])
+                .compareTo(BigInteger.valueOf(led[b] + 1).multiply(weights[a]));
         return byDeadline != 0 ? byDeadline < 0 : ties[a] < ties[b];
-    }
-
-    /** Compares {@code a * b} with {@code c * d} without overflow. No argument may be negative. */
-    private static int compareProducts(long a, long b, long c, long d) {
-        int byHigh = Long.compare(Math.multiplyHigh(a, b), Math.multiplyHigh(c, d));
-        return byHigh != 0 ? byHigh : Long.compareUnsigned(a * b, c * d);
-    }
-
-    /** Returns the carry of an unsigned 64-bit sum, given one of the two summands. */
-    private static long carry(long sum, long part) {
-        return Long.compareUnsigned(sum, part) < 0 ? 1 : 0;
-    }
-
-    private static boolean isPositive(long high, long low) {
-        return high > 0 || (high == 0 && low != 0);
     }
 }

@@ -202,7 +202,7 @@ public final class Fetcher {
             // The leader's compact proposal may only be late, and this replica then holds most of its transactions.
             network.send(
                     peer,
-                    need instanceof Need.OfBlock block && !row.hasFailed && network.hasExtensions(peer)
+                    need instanceof Need.OfBlock block && !row.hasFailed
                             ? Message.BlockRequest.ofCompact(block.block())
                             : need.request());
         });
@@ -253,9 +253,7 @@ public final class Fetcher {
         // The peers that were asked for the names would all send the same transactions.
         boolean asks = !row.hasFailed && (row.senders.size() == 1 || !row.resolver.hasAsked(from));
         if (filter.decide(Heuristic.COMPACT_PROPOSALS, asks)) {
-            network.send(
-                    from,
-                    network.hasExtensions(from) ? rebuilder.request() : new Message.BlockRequest(proposal.block()));
+            network.send(from, rebuilder.request());
         }
     }
 

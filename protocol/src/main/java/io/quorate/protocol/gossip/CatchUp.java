@@ -301,11 +301,10 @@ public final class CatchUp {
 
     /** network.md, Catch-up: with several requests in flight, the connection does not idle for a round trip after each range. */
     private void requestMore(Height head) {
-        boolean takesSeveral = server.filter(network::hasExtensions).isPresent();
-        int count = takesSeveral ? Math.min(maxRange, blocksPerAnswer) : maxRange;
+        int count = Math.min(maxRange, blocksPerAnswer);
         requestedUpTo = requestedUpTo.isAfter(head) ? requestedUpTo : head.next();
         while (server.isPresent()
-                && requests.size() < (takesSeveral ? maxRequests : 1)
+                && requests.size() < maxRequests
                 && requestedUpTo.number() - head.number() <= MAX_AHEAD
                 && !requestedUpTo.isAfter(best)) {
             sendRequest(requestedUpTo, count);

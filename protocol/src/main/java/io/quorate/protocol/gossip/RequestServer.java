@@ -254,15 +254,15 @@ public final class RequestServer {
                 .state()
                 .block(request.block())
                 .or(() -> BlockStore.ifReadable(() -> store.block(request.block())));
-        found.ifPresent(block -> answer(to, answerWith(to, block, request)));
+        found.ifPresent(block -> answer(to, answerWith(block, request)));
         return found.isPresent();
     }
 
-    private Message answerWith(PeerId to, Block block, Message.BlockRequest request) {
+    private Message answerWith(Block block, Message.BlockRequest request) {
         if (request.isPartial()) {
             return new Message.BlockTransactions(block.id(), request.select(block.transactions()));
         }
-        if (request.compact() && network.hasExtensions(to) && block.header().bodySize() > LARGE_BYTES) {
+        if (request.compact() && block.header().bodySize() > LARGE_BYTES) {
             Optional<BlockProposal> proposal = proposals.of(block);
             if (proposal.isPresent()) {
                 // The network sends a proposal in compact form.

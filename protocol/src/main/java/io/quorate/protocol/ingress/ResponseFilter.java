@@ -123,11 +123,6 @@ public final class ResponseFilter implements Network {
     }
 
     @Override
-    public boolean hasExtensions(PeerId peer) {
-        return network.hasExtensions(peer);
-    }
-
-    @Override
     public boolean isOnItsWay(PeerId peer, BlockId block, Duration transit) {
         return network.isOnItsWay(peer, block, transit);
     }

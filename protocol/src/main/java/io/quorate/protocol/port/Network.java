@@ -58,11 +58,6 @@ public interface Network {
         return true;
     }
 
-    /** Returns whether a peer is connected and has the extensions (network.md, Extensions). Any thread. */
-    default boolean hasExtensions(PeerId peer) {
-        return false;
-    }
-
     /** Returns whether a whole copy of a block waits for a peer, or has left as an answer within the given time. */
     default boolean isOnItsWay(PeerId peer, BlockId block, Duration transit) {
         return false;

@@ -62,11 +62,6 @@ final class Outbox implements Relay {
     }
 
     @Override
-    public boolean hasExtensions(PeerId peer) {
-        return network.hasExtensions(peer);
-    }
-
-    @Override
     public boolean isOnItsWay(PeerId peer, BlockId block, Duration transit) {
         return network.isOnItsWay(peer, block, transit);
     }

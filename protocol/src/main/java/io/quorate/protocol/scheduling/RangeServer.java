@@ -61,21 +61,17 @@ public final class RangeServer {
         return queue;
     }
 
-    /**
-     * Queues a request, which ends the oldest answer to a peer that has too many. A peer without the extensions waits for one range at
-     * a time. Never blocks.
-     */
+    /** Queues a request, which ends the oldest answer to a peer that has too many. Never blocks. */
     public void receive(PeerId from, Message.RangeRequest request) {
-        int most = network.hasExtensions(from) ? Message.RangeRequest.MAX_IN_FLIGHT : 1;
-        add(new Answer(from, request), most).ifPresent(Answer::enqueue);
+        add(new Answer(from, request)).ifPresent(Answer::enqueue);
     }
 
     /** Returns the answer that has become the first, if any. */
-    private synchronized Optional<Answer> add(Answer answer, int most) {
+    private synchronized Optional<Answer> add(Answer answer) {
         Deque<Answer> waiting = answers.computeIfAbsent(answer.peer, first -> new ArrayDeque<>());
         Optional<Answer> before = Optional.ofNullable(waiting.peekFirst());
         waiting.addLast(answer);
-        while (waiting.size() > most) {
+        while (waiting.size() > Message.RangeRequest.MAX_IN_FLIGHT) {
             waiting.removeFirst();
         }
         return Optional.of(waiting.getFirst()).filter(first -> !before.equals(Optional.of(first)));

@@ -51,7 +51,6 @@ final class SendQueue<M> {
             M message,
             int length,
             Optional<BlockId> block,
-            boolean isExtension,
             Optional<Message.CompactProposal> compact) {}
 
     private static final class Fifo<M> {

@@ -56,9 +56,6 @@ public final class SendScheduler<M> {
         /** Returns the current scope of the connection. */
         ResourceScope scope();
 
-        /** Returns whether the peer has the extensions (network.md, Extensions). The answer never changes. */
-        boolean hasExtensions();
-
         /** Makes the transport ask for the next frame soon. */
         void wake();
 
@@ -137,7 +134,6 @@ public final class SendScheduler<M> {
                 encoded,
                 encoding.length(encoded),
                 blockOf(message),
-                message.isExtension(),
                 message instanceof Message.CompactProposal compact ? Optional.of(compact) : Optional.empty());
     }
 
@@ -167,10 +163,9 @@ public final class SendScheduler<M> {
             this.bulkResumesAt = gossipResumesAt;
         }
 
-        /** Adds a message, and a long proposal in compact form if the peer understands that. The caller then asks for the next frame. */
+        /** Adds a message, and a long proposal in compact form. The caller then asks for the next frame. */
         public void add(Message message) {
             if (message instanceof Message.ProposalMessage whole
-                    && socket.hasExtensions()
                     && Message.CompactProposal.suits(whole.proposal().block().header())) {
                 add(encode(Message.CompactProposal.of(whole)));
                 return;
@@ -186,8 +181,7 @@ public final class SendScheduler<M> {
 
         private void add(SendQueue.Item<M> item) {
             synchronized (SendScheduler.this) {
-                // The peer may have come back with the previous release since the message was made.
-                if (!isClosed && (socket.hasExtensions() || !item.isExtension())) {
+                if (!isClosed) {
                     dropped += queue.add(item);
                     updateLease();
                 }

@@ -264,7 +264,7 @@ public final class SnapshotServer implements AutoCloseable {
         long now = limits.tree().nanos();
         int factor = lastParts
                 .get(peer)
-                .filter(last -> network.hasExtensions(peer) && now - last.sentAt() < PROMPT_NANOS)
+                .filter(last -> now - last.sentAt() < PROMPT_NANOS)
                 .map(last -> Math.min(SnapshotContent.MAX_PART_FACTOR, 2 * last.factor()))
                 .orElse(1);
         Part part = Part.read(state, request, factor * partBytes);

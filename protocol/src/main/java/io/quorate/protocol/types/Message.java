@@ -26,11 +26,6 @@ public sealed interface Message {
         return Optional.empty();
     }
 
-    /** Whether only peers with the extensions understand this message (network.md, Extensions). */
-    default boolean isExtension() {
-        return false;
-    }
-
     /** Number of signatures in this message, those of transactions included. */
     default int signatureCount() {
         return switch (kind()) {
@@ -128,11 +123,6 @@ public sealed interface Message {
         }
 
         @Override
-        public boolean isExtension() {
-            return true;
-        }
-
-        @Override
         public MessageKind kind() {
             return MessageKind.COMPACT_PROPOSAL;
         }
@@ -142,11 +132,6 @@ public sealed interface Message {
     record BlockTransactions(BlockId block, List<Transaction> transactions) implements Message {
         public BlockTransactions {
             transactions = List.copyOf(transactions);
-        }
-
-        @Override
-        public boolean isExtension() {
-            return true;
         }
 
         @Override
@@ -255,11 +240,6 @@ public sealed interface Message {
         }
 
         @Override
-        public boolean isExtension() {
-            return isPartial() || compact;
-        }
-
-        @Override
         public MessageKind kind() {
             return MessageKind.BLOCK_REQUEST;
         }
@@ -270,7 +250,7 @@ public sealed interface Message {
         /** The answer ends with the block whose body makes all bodies together reach this many bytes. */
         public static final int MAX_BYTES = 512 * 1024;
 
-        /** A node answers this many requests of a peer in their order, if that has the extensions. */
+        /** A node answers this many requests of a peer in their order. */
         public static final int MAX_IN_FLIGHT = 4;
 
         /** The maximum number of blocks in an answer. */

@@ -137,8 +137,9 @@ class CatchUpTest {
         IntStream.rangeClosed(1, 3).forEach(height -> deliver(height, 0));
 
         assertThat(network.messages())
-                .containsExactly(
-                        new Message.RangeRequest(new Height(1), 3), new Message.RangeRequest(new Height(4), 3));
+                .containsExactlyElementsOf(IntStream.of(1, 4, 7, 10, 13)
+                        .mapToObj(from -> new Message.RangeRequest(new Height(from), 3))
+                        .toList());
     }
 
     /** Claims cost nothing, so only blocks that turned out final support them. */
@@ -308,8 +309,7 @@ class CatchUpTest {
     }
 
     @Test
-    void aPeerWithTheExtensionsIsAskedForSeveralRangesOnceItHasServedOne() {
-        network.hasExtensions = true;
+    void aPeerIsAskedForSeveralRangesOnceItHasServedOne() {
         claims(A, 1_000);
         tick(0);
 
@@ -326,7 +326,6 @@ class CatchUpTest {
 
     @Test
     void theRestOfARangeThatEndsEarlyIsRequestedAgain() {
-        network.hasExtensions = true;
         claims(A, 1_000);
         tick(0);
         for (long height = 1; height <= 64; height++) {
@@ -338,20 +337,6 @@ class CatchUpTest {
         deliver(samples.block(new Height(65), block(64).id(), Collections.nCopies(9, longest)), 64);
 
         assertThat(network.messages()).containsExactly(new Message.RangeRequest(new Height(66), 63));
-    }
-
-    @Test
-    void theNextRangeIsRequestedAsSoonAsOneIsServed() {
-        claims(A, 1_000);
-        tick(0);
-        network.sent.clear();
-
-        for (long height = 1; height <= 64; height++) {
-            assertThat(catchUp.expects(A, block(height))).isTrue();
-            deliver(height, height);
-        }
-
-        assertThat(network.messages()).containsExactly(new Message.RangeRequest(new Height(65), 64));
     }
 
     @Test

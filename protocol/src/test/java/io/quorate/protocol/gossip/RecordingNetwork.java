@@ -9,7 +9,6 @@ import java.util.List;
 
 /** A network that records the messages sent and the peers penalized. */
 public final class RecordingNetwork implements Network {
-    boolean hasExtensions;
 
     public final List<Sent> sent = new ArrayList<>();
 
@@ -24,11 +23,6 @@ public final class RecordingNetwork implements Network {
     @Override
     public void send(PeerId peer, Message message) {
         sent.add(new Sent(peer, message));
-    }
-
-    @Override
-    public boolean hasExtensions(PeerId peer) {
-        return hasExtensions;
     }
 
     @Override

@@ -255,7 +255,7 @@ class CheapChecksTest {
         IntStream.range(0, 3).forEach(number -> solo.propose(block(number), 1, 0));
         solo.certify(Solo.finalizes(1, 0, block(2)), 0, 1, 2, 3, 4).resolve();
 
-        assertThat(solo.sent(Message.BlockRequest.class)).contains(new Message.BlockRequest(block(2).id()));
+        assertThat(solo.sent(Message.BlockRequest.class)).contains(Message.BlockRequest.ofCompact(block(2).id()));
     }
 
     @Test

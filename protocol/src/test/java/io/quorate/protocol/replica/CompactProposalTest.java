@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** consensus.md, Compact proposals. */
@@ -68,11 +67,6 @@ class CompactProposalTest {
         return solo.sent.stream()
                 .filter(one -> one.message() instanceof Message.BlockRequest)
                 .toList();
-    }
-
-    @BeforeEach
-    void thePeersHaveTheExtensions() {
-        solo.hasExtensions = true;
     }
 
     @AfterEach
@@ -151,7 +145,6 @@ class CompactProposalTest {
         int next = chain.leader(2);
         int follower = chain.leader(3);
         Solo victim = new Solo(chain, follower).start();
-        victim.hasExtensions = true;
         Vote shadow = chain.vote(next, Solo.notarizes(2, 0, whole.proposal().block()));
 
         victim.from(next, new Message.CompactProposal(compact.header(), compact.names(), shadow, Optional.empty()))
@@ -209,13 +202,6 @@ class CompactProposalTest {
     }
 
     @Test
-    void aPeerWithoutTheExtensionsIsAskedForTheWholeBlock() {
-        solo.hasExtensions = false;
-        solo.from(leader, compact).repairTicks(9);
-        assertThat(solo.sent(Message.BlockRequest.class)).last().isEqualTo(new Message.BlockRequest(compact.block()));
-    }
-
-    @Test
     void aLargeBlockWhoseProposalIsLateIsFirstRequestedInCompactForm() {
 
         solo.votes(notarize, leader).repairTicks(7);
@@ -248,7 +234,6 @@ class CompactProposalTest {
     @Test
     void aLargeBlockIsSentInCompactFormByItsLeaderAndByOthersAlsoAfterItIsFinal() {
         Solo holder = new Solo(chain, leader).start();
-        holder.hasExtensions = true;
         holder.step(new Input.Submitted(
                 List.of(Verified.trusted(chain.transaction(1)), Verified.trusted(chain.transaction(2)))));
         Message.ProposalMessage large =
@@ -267,7 +252,7 @@ class CompactProposalTest {
 
     /** The bytes of proposals do not count against the memory of a connection. */
     @Test
-    void anAnswerIsAProposalOnlyIfThatIsCompactAndItsClassHasRoom() {
+    void anAnswerThatIsAProposalWaitsUntilItsClassHasRoom() {
         Solo holder = new Solo(chain, leader).start();
         holder.step(new Input.Submitted(
                 List.of(Verified.trusted(chain.transaction(1)), Verified.trusted(chain.transaction(2)))));
@@ -278,9 +263,6 @@ class CompactProposalTest {
                 .id());
         holder.sent.clear();
 
-        assertThat(holder.from(relay, request).sent(Message.BlockResponse.class))
-                .hasSize(1);
-        holder.hasExtensions = true;
         holder.hasRoomForProposals = false;
         assertThat(holder.from(relay, request).repairTicks(2).sent(Message.ProposalMessage.class))
                 .isEmpty();

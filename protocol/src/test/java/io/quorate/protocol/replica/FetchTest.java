@@ -33,7 +33,7 @@ class FetchTest {
     }
 
     private List<PeerId> askedFor(Block block) {
-        return askedFor(new Message.BlockRequest(block.id()));
+        return askedFor(Message.BlockRequest.ofCompact(block.id()));
     }
 
     private static Message answer(Block block) {

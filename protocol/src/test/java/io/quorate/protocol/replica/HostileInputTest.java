@@ -98,7 +98,7 @@ class HostileInputTest {
         solo.start().status(1, round(1), 100, Round.GENESIS);
         solo.fire(Timer.Tick.class);
         solo.votes(notarizes(1, 0, red), 2).resolve();
-        assertThat(solo.sent(Message.BlockRequest.class)).containsExactly(new Message.BlockRequest(red.id()));
+        assertThat(solo.sent(Message.BlockRequest.class)).containsExactly(Message.BlockRequest.ofCompact(red.id()));
         solo.from(2, new Message.BlockResponse(red, Optional.empty(), true));
         solo.from(1, new Message.BlockResponse(red, Optional.empty(), true));
 

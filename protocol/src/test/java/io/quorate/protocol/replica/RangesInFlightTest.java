@@ -32,13 +32,7 @@ class RangesInFlightTest {
     }
 
     @Test
-    void aPeerWithTheExtensionsGetsItsNewestFourInOrder() {
-        solo.hasExtensions = true;
+    void aPeerGetsItsNewestFourInOrder() {
         assertThat(answersToSixRequests()).containsExactly(3L, 4L, 5L, 6L);
-    }
-
-    @Test
-    void anyOtherPeerGetsOnlyItsNewest() {
-        assertThat(answersToSixRequests()).containsExactly(6L);
     }
 }

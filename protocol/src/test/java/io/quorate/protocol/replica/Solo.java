@@ -117,8 +117,6 @@ final class Solo implements Network {
 
     boolean hasRoomForProposals = true;
 
-    boolean hasExtensions;
-
     boolean connectsAtStart = true;
     Listener listener = new Listener() {};
 
@@ -525,11 +523,6 @@ final class Solo implements Network {
         sent.add(new Sent(Optional.empty(), message));
         listener.sent(new Sent(Optional.empty(), message));
         recordSent("", message);
-    }
-
-    @Override
-    public boolean hasExtensions(PeerId peer) {
-        return hasExtensions;
     }
 
     @Override

@@ -86,7 +86,6 @@ class SendSchedulerTest {
         private final SendScheduler<Message>.Outlet outlet;
         private final List<Message> received = new ArrayList<>();
         private final Map<TrafficClass, Long> bytes = new EnumMap<>(TrafficClass.class);
-        private boolean hasExtensions;
         private boolean isWoken;
         private boolean isAborted;
 
@@ -98,11 +97,6 @@ class SendSchedulerTest {
         @Override
         public ResourceScope scope() {
             return scope;
-        }
-
-        @Override
-        public boolean hasExtensions() {
-            return hasExtensions;
         }
 
         @Override
@@ -222,30 +216,20 @@ class SendSchedulerTest {
                 .toList();
     }
 
-    private Peer extended(String member) {
-        Peer peer = validator(member);
-        peer.hasExtensions = true;
-        return peer;
-    }
-
     @Test
-    void onlyAPeerWithTheExtensionsGetsALongProposalInCompactForm() {
+    void aPeerGetsALongProposalInCompactForm() {
         Message.ProposalMessage longOne = proposalOf(distinct(1, 1));
         Message.ProposalMessage shortOne = proposalOf(List.of(shortOne("acme", 1)));
         Message part = new Message.BlockTransactions(samples.blockId(), List.of());
-        Peer bob = extended("bob");
-        Peer old = validator("old");
-        for (Peer peer : List.of(bob, old)) {
-            List.of(longOne, shortOne, part).forEach(peer.outlet::add);
-        }
+        Peer bob = validator("bob");
+        List.of(longOne, shortOne, part).forEach(bob.outlet::add);
         assertThat(bob.readAll().received)
                 .containsExactlyInAnyOrder(Message.CompactProposal.of(longOne), shortOne, part);
-        assertThat(old.readAll().received).containsExactly(longOne, shortOne);
     }
 
     @Test
     void theWaitingTransactionsOfAProposalGoJustBeforeIt() {
-        Peer bob = extended("bob");
+        Peer bob = validator("bob");
         List<PendingTransaction> backlog = distinct(1, 5);
         List<PendingTransaction> own = distinct(2, 4);
         bob.outlet.gossip(backlog);

@@ -190,11 +190,6 @@ final class Connections implements Network {
     }
 
     @Override
-    public boolean hasExtensions(PeerId peer) {
-        return true;
-    }
-
-    @Override
     public boolean isOnItsWay(PeerId peer, BlockId block, Duration transit) {
         return sockets.flatMap(open -> open.outlet(socketOf(peer)))
                 .filter(outlet -> outlet.isOnItsWay(block, transit))

@@ -145,11 +145,6 @@ final class FaultyServer implements Network {
     }
 
     @Override
-    public boolean hasExtensions(PeerId peer) {
-        return network.hasExtensions(peer);
-    }
-
-    @Override
     public boolean hasRoom(PeerId peer, TrafficClass traffic) {
         return network.hasRoom(peer, traffic);
     }

@@ -81,11 +81,6 @@ final class VirtualSockets {
         }
 
         @Override
-        public boolean hasExtensions() {
-            return true;
-        }
-
-        @Override
         public void wake() {
             drainAfter(0);
         }

@@ -43,23 +43,20 @@ public record Tls(SslContext client, SslContext server) {
     /** Netty passes the key through a key store in memory. The default type would run PBKDF2 on an empty password. */
     private static final String KEY_STORE = "JKS";
 
-    /** The name of the extensions of the peer protocol in ALPN (network.md, Extensions). */
-    static final String EXTENSIONS = "quorate/3.1";
+    /** The name of the peer protocol in ALPN (network.md, Transport). */
+    public static final String PEER_PROTOCOL = "quorate/3.2";
 
-    /** The name of those extensions together with the notice of a clone. */
-    static final String CLONE_NOTICES = "quorate/3.2";
-
-    /** The contexts of a signer's connection, or of a peer that has no extensions. */
+    /** The contexts of a signer's connection. */
     public static Tls of(NodeCertificate own) {
         return of(own, provider());
     }
 
-    /** The contexts of a peer that offers the extensions. */
-    public static Tls withExtensions(NodeCertificate own) {
-        return withExtensions(own, provider());
+    /** The contexts of a connection between peers. */
+    public static Tls forPeers(NodeCertificate own) {
+        return forPeers(own, provider());
     }
 
-    static Tls withExtensions(NodeCertificate own, SslProvider provider) {
+    static Tls forPeers(NodeCertificate own, SslProvider provider) {
         return of(
                 own,
                 provider,
@@ -67,23 +64,12 @@ public record Tls(SslContext client, SslContext server) {
                         ApplicationProtocolConfig.Protocol.ALPN,
                         ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
                         ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
-                        CLONE_NOTICES,
-                        EXTENSIONS));
+                        PEER_PROTOCOL));
     }
 
-    /** Returns whether both ends of a completed handshake have offered the extensions. */
-    public static boolean hasExtensions(ChannelPipeline pipeline) {
-        return hasAgreedOn(EXTENSIONS, pipeline) || takesCloneNotices(pipeline);
-    }
-
-    /** Returns whether both ends of a completed handshake know the notice of a clone. */
-    public static boolean takesCloneNotices(ChannelPipeline pipeline) {
-        return hasAgreedOn(CLONE_NOTICES, pipeline);
-    }
-
-    private static boolean hasAgreedOn(String protocol, ChannelPipeline pipeline) {
-        SslHandler tls = pipeline.get(SslHandler.class);
-        return tls != null && protocol.equals(tls.applicationProtocol());
+    /** Returns whether both ends of a completed handshake have offered the peer protocol. */
+    public static boolean hasPeerProtocol(ChannelPipeline pipeline) {
+        return PEER_PROTOCOL.equals(pipeline.get(SslHandler.class).applicationProtocol());
     }
 
     /**

@@ -97,19 +97,19 @@ class HandshakeLimitTest {
 
     @ParameterizedTest
     @MethodSource(PROVIDERS)
-    void aConnectionHasTheExtensionsOnlyIfBothEndsOfferThem(SslProvider clientBy, SslProvider serverBy) {
+    void aConnectionHasThePeerProtocolOnlyIfBothEndsOfferIt(SslProvider clientBy, SslProvider serverBy) {
         for (int offers = 0; offers < 4; offers++) {
-            End client = new End(
-                    ((offers & 1) == 0 ? Tls.of(HONEST, clientBy) : Tls.withExtensions(HONEST, clientBy)).client());
-            End server = new End(
-                    ((offers & 2) == 0 ? Tls.of(HONEST, serverBy) : Tls.withExtensions(HONEST, serverBy)).server());
+            End client =
+                    new End(((offers & 1) == 0 ? Tls.of(HONEST, clientBy) : Tls.forPeers(HONEST, clientBy)).client());
+            End server =
+                    new End(((offers & 2) == 0 ? Tls.of(HONEST, serverBy) : Tls.forPeers(HONEST, serverBy)).server());
             var unused = client.channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[1]));
 
             exchange(client, server);
 
             assertThat(server.received).isOne();
-            assertThat(Tls.hasExtensions(client.channel.pipeline())).isEqualTo(offers == 3);
-            assertThat(Tls.hasExtensions(server.channel.pipeline())).isEqualTo(offers == 3);
+            assertThat(Tls.hasPeerProtocol(client.channel.pipeline())).isEqualTo(offers == 3);
+            assertThat(Tls.hasPeerProtocol(server.channel.pipeline())).isEqualTo(offers == 3);
         }
     }
 

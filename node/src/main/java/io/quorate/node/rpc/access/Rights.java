@@ -27,9 +27,9 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
     static final String CALL_AS = Scope.CALL.label() + ":";
     static final String ATTEST_FOR = Scope.ATTEST.label() + ":";
 
-    /** It excludes the forms in which {@link TokenDirectory} stores the scopes for writes, appends, calls and attestations. */
+    /** It excludes the forms that {@link TokenDirectory} migrates. */
     private static final Pattern SYNTAX =
-            Pattern.compile(("read|relay|submit|admin|(vote:(?!append:|call:)|write:)(?!write:|attest:)[!-~]+"
+            Pattern.compile(("read|relay|submit|admin|(vote|write):(?!write:|attest:)[!-~]+"
                             + "|append:N/N:(N/|@)N|call:N/N:N|attest:@N")
                     .replace("N", "[\\w.-]{1,64}"));
 

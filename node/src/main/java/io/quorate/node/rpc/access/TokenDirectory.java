@@ -13,7 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Stores each token as {@code NAME.json}, so that deleting a file revokes a token of a stopped node. */
@@ -21,25 +21,15 @@ record TokenDirectory(Path path) {
     private static final String SUFFIX = ".json";
     private static final int MAX_BYTES = 1 << 20;
 
-    /**
-     * In a file, these kinds of scope follow {@code vote:}. An earlier release does not start if a file has an unknown
-     * scope or field. It takes these for votes as an instance that cannot exist, so a node that goes back can still
-     * list and revoke the token.
-     */
-    private static final List<String> STORED_AS_VOTES =
-            List.of(Rights.WRITE_AS, Rights.APPEND_AS, Rights.CALL_AS, Rights.ATTEST_FOR);
+    /** Token files and backups of 0.6.0 and earlier have this before the scopes for writes and attestations. */
+    private static final Pattern OLD_PREFIX = Pattern.compile("^vote:(?=(write|attest):)");
 
     record Stored(
             @Doc("the token") Token token,
             @Doc("the hash of its secret") String sha256) {
-        private Stored replaceKinds(UnaryOperator<String> from, UnaryOperator<String> to) {
+        private Stored migrated() {
             List<String> scopes = token.scopes().stream()
-                    .map(scope -> STORED_AS_VOTES.stream()
-                            .filter(kind -> scope.startsWith(from.apply(kind)))
-                            .map(kind -> to.apply(kind)
-                                    + scope.substring(from.apply(kind).length()))
-                            .findAny()
-                            .orElse(scope))
+                    .map(scope -> OLD_PREFIX.matcher(scope).replaceFirst(""))
                     .toList();
             return new Stored(
                     new Token(
@@ -73,7 +63,7 @@ record TokenDirectory(Path path) {
             if (!file.equals(file(stored.token().name()))) {
                 throw new IllegalArgumentException("it holds a token of another name");
             }
-            reader.accept(stored.replaceKinds(Rights::voteAs, kind -> kind));
+            reader.accept(stored.migrated());
         } catch (IllegalArgumentException e) {
             throw OperatorException.failure(
                     "token file " + file + " is damaged (" + e.getMessage()
@@ -101,7 +91,7 @@ record TokenDirectory(Path path) {
     }
 
     private static byte[] encode(Stored stored) {
-        return (Json.of(stored.replaceKinds(kind -> kind, Rights::voteAs)) + "\n").getBytes(StandardCharsets.UTF_8);
+        return (Json.of(stored) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     void delete(String name) throws IOException {

@@ -151,7 +151,7 @@ final class Attacker implements AutoCloseable {
     Link dial(Identity identity, Multiaddr node) throws InterruptedException, UnknownHostException {
         NodeKey key = identity.nodeKey();
         SslContext context = tls.computeIfAbsent(
-                key.peerId(), id -> Tls.of(NodeCertificate.of(key)).client());
+                key.peerId(), id -> Tls.forPeers(NodeCertificate.of(key)).client());
         return new Link(loops, context, node.resolve(), overheard);
     }
 

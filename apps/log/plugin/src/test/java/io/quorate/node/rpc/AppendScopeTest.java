@@ -2,8 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -48,19 +46,10 @@ class AppendScopeTest extends TokenFixture {
     }
 
     @Test
-    void theFileGivesAnEarlierReleaseNoRightToWrite() throws IOException {
-        create("shop", "['append:orders']");
-
-        assertThat(RpcHarness.parse(Files.readString(directory.resolve("tokens/shop.json")))
-                        .at("/token/scopes"))
-                .hasToString("[\"vote:append:alice/shop:alice/orders\"]");
-    }
-
-    @Test
     void scopesThatWouldAllowMoreOrLessThanTheySayAreRefused() {
         assertThat(refusal("'append:orders','write:shop'")).contains("give only one of the two");
         assertThat(refusal("'append:orders','append:till:sales'")).contains("only one instance");
-        for (String scope : List.of("append:", "append:orders*", "append:@bob/orders", "vote:append:alice/a:@b")) {
+        for (String scope : List.of("append:", "append:orders*", "append:@bob/orders")) {
             assertThat(refusal("'" + scope + "'")).as(scope).contains("is not a scope");
         }
     }

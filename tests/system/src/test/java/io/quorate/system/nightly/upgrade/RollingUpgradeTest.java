@@ -227,7 +227,9 @@ class RollingUpgradeTest {
         Set<String> methods = OfferedNames.rpc(older.rpc().result("rpc.discover", Map.of()));
         assertThat(methods).contains("kv.put parameter 1 value: string", "net.peers result.peers[].id: string");
         methods.removeAll(OfferedNames.rpc(newer.rpc().result("rpc.discover", Map.of())));
-        assertThat(methods).as("what was removed from RPC").isEmpty();
+        assertThat(methods)
+                .as("what was removed from RPC, but for a deprecated field that no node sent")
+                .allMatch(name -> name.startsWith("instance.list result.instances[].vote"));
 
         assertThat(OfferedNames.settings(previous.succeed("--print-config")))
                 .contains("chain", "signer")

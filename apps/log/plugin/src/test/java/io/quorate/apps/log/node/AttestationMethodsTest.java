@@ -23,6 +23,7 @@ import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -91,10 +92,11 @@ class AttestationMethodsTest extends TokenFixture {
     }
 
     @Test
-    void aTokenAttestsOnlyItsOwnLogAndIsStoredInAFormThatThePreviousReleaseAccepts() throws IOException {
+    void aTokenAttestsOnlyItsOwnLogAlsoIfItsFileHasTheOlderForm() throws IOException {
         create("copy", "['attest:@m']");
-        assertThat(Files.readString(directory.resolve("tokens/copy.json"))).contains("\"vote:attest:@m\"");
         stop();
+        Path file = directory.resolve("tokens/copy.json");
+        Files.writeString(file, Files.readString(file).replace("\"attest:@m", "\"vote:attest:@m"));
         start();
 
         assertThat(attest("copy", "@m2", ONE)).contains("requires the scope attest:@m2");

@@ -103,6 +103,23 @@ class ArchitectureTest {
                 .isEmpty();
     }
 
+    /** architecture.md, The way of a block. */
+    @Test
+    void aBlockIsCheckedStoredAndAnnouncedInOnePlaceWhateverItsSource() {
+        assertThat(callers("ingress.CheckedBlock", "good"))
+                .as("a replica's own blocks and those of its journal need no check")
+                .containsOnly("Verifier.block", "BlockTree.addExecuted", "BlockTree.restore");
+        assertThat(callers("consensus.BlockTree", "add")).containsOnly("ProposalAssembler.addBlock");
+        assertThat(callers("gossip.RequestServer", "onBlock")).containsOnly("BlockGossip.onTaken");
+    }
+
+    private static List<String> callers(String type, String method) {
+        return CLASSES.get("io.quorate.protocol." + type).getMethodCallsToSelf().stream()
+                .filter(call -> call.getName().equals(method))
+                .map(call -> call.getOriginOwner().getSimpleName() + "." + call.getOrigin().getName())
+                .toList();
+    }
+
     /** A name that is meant for reflection is not among the {@link Dependencies}. */
     @Test
     void noSourceOfThePlatformNamesAClassOfAnApplication() {

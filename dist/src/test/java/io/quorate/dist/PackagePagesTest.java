@@ -62,17 +62,17 @@ class PackagePagesTest {
         assertThat(unknown).isEmpty();
     }
 
-    /** The two pictures in docs/internals/architecture.md name each step by its class. */
+    /** The pictures in docs/internals/architecture.md name each step by its class. */
     @Test
     void thePathsThroughTheCodeNameClassesThatExist() {
         String page = SourceTree.read(Path.of("docs/internals/architecture.md"));
-        String paths = page.substring(page.indexOf("## Two paths"), page.indexOf("## Threads"));
-        List<String> steps = Pattern.compile("(?m)^ ([A-Z]\\w+)  ")
+        String paths = page.substring(page.indexOf("## The way of a block"), page.indexOf("## Threads"));
+        List<String> steps = Pattern.compile("(?m)^ +([A-Z]\\w+)(?:\\.\\w+)?  ")
                 .matcher(paths)
                 .results()
                 .map(found -> found.group(1) + ".java")
                 .toList();
-        assertThat(steps).hasSizeBetween(10, 20);
+        assertThat(steps).hasSizeGreaterThan(30);
         assertThat(SOURCES.stream().map(file -> file.getFileName().toString())).containsAll(steps);
     }
 

@@ -1,13 +1,11 @@
 package io.quorate.network.p2p;
 
-import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
-import io.netty.util.concurrent.ScheduledFuture;
 import io.quorate.api.text.PrintableText;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.limits.ReadThrottle;
@@ -18,7 +16,6 @@ import io.quorate.network.p2p.connection.Frame;
 import io.quorate.network.p2p.connection.FrameKind;
 import io.quorate.network.p2p.connection.MessageReader;
 import io.quorate.network.p2p.connection.PeerFaultException;
-import io.quorate.network.p2p.connection.Priority;
 import io.quorate.network.p2p.discovery.PeerExchange;
 import io.quorate.network.p2p.discovery.PeerRecord;
 import io.quorate.network.p2p.discovery.PeersMessage;
@@ -26,14 +23,12 @@ import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Hello;
 import io.quorate.network.transport.Origin;
 import io.quorate.network.transport.Transport;
-import io.quorate.protocol.limits.Lease;
 import io.quorate.protocol.limits.Rate;
 import io.quorate.protocol.limits.Resource;
 import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.port.PendingTransaction;
 import io.quorate.protocol.port.TrafficClass;
 import io.quorate.protocol.sending.SendScheduler;
-import io.quorate.protocol.sending.SendStep;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.PeerFault;
@@ -43,8 +38,6 @@ import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +45,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connection to an accepted peer: decodes received frames, and writes queued messages as fast as the peer reads.
+ * The connection to an accepted peer: decodes received frames, and decides what the peer gets and when the connection ends.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a write or close that fails shows as a channel that is inactive
 final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
@@ -61,8 +54,6 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     private static final int MAX_BYTES_BEFORE_RECORDS = 2 * Frame.CHUNK_BYTES;
 
     private static final Message NO_TRANSACTIONS = new Message.TransactionsMessage(List.of());
-    /** Bytes to write before other peers of the event loop have their turn. */
-    private static final int TURN_BYTES = 1024 * 1024;
     /** Time for the peer to read a refusal, and to close the connection. */
     private static final Duration CLOSE_DELAY = Duration.ofSeconds(1);
 
@@ -87,14 +78,13 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
 
     private final Origin origin;
     private final SendScheduler<WireEncoding.Encoded>.Outlet outlet;
+    private final FrameWriter writer;
+    private final CloneWatch clones;
+    private final DelayedClose delayedClose;
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
     private final AtomicLong bytesIn = new AtomicLong();
-    private final AtomicLong bytesOut = new AtomicLong();
     private volatile long lastReadNanos = System.nanoTime();
-    private volatile Optional<Rival> rival = Optional.empty();
 
-    /** When another process with the same node key was first and last refused. */
-    private record Rival(long firstNanos, long lastNanos) {}
     /** Whether the connection no longer sends and receives. */
     private volatile boolean closing;
     /** The connection that replaces this one, and gets its queued messages. */
@@ -108,12 +98,6 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     // event loop only
     private final MessageReader messages;
     private final Rate frames;
-    private @Nullable Future<?> closeTimer;
-    private @Nullable ScheduledFuture<?> drainTimer;
-    private volatile Optional<Long> cloneReportedNanos = Optional.empty();
-    private int stalledChecks;
-    private boolean isDraining;
-    private boolean isUnflushed;
     /** The peer has chosen another connection, which is not in the peer table yet. */
     private boolean retiring;
 
@@ -135,6 +119,10 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         this.origin = Origin.of(channel.remoteAddress());
         this.scope = scopeOf(Principal.PUBLIC);
         this.outlet = environment.sending().open(new SendSocket());
+        this.writer = new FrameWriter(environment, channel, outlet, this::wake);
+        this.clones = new CloneWatch(environment.config().times().redial());
+        this.delayedClose =
+                new DelayedClose(channel, environment.limits().capacity(Resource.CLOSING_PEERS), this::isClosing);
         channel.closeFuture().addListener(closed -> releaseOutlet());
         this.frames = environment.limits().rate(Resource.PEER_FRAMES);
         this.messages = new MessageReader(
@@ -279,8 +267,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
 
     /** Refuses another process that has this node key, and remembers it. */
     ConnectionRefusal refuseRival() {
-        long now = System.nanoTime();
-        rival = Optional.of(new Rival(rival.map(Rival::firstNanos).orElse(now), now));
+        clones.onRivalRefused();
         noticeClone();
         return nodeKeyInUse();
     }
@@ -289,28 +276,9 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     void noticeClone() {
         channel.eventLoop().execute(() -> {
             if (!closing && channel.isWritable()) {
-                writeControl(FrameKind.CLONE, new byte[0]);
+                writer.writeControl(FrameKind.CLONE, new byte[0]);
             }
         });
-    }
-
-    /** Whether the peer has lately told this node of a clone. One that goes on dialling renews the notice. */
-    private boolean reportsClone() {
-        long redial = environment.config().times().redial().toNanos();
-        return cloneReportedNanos
-                .filter(time -> System.nanoTime() - time < redial)
-                .isPresent();
-    }
-
-    /**
-     * Whether a second process runs with this node key. After a restart, the new process is a rival too, but the old one
-     * then sends nothing more.
-     */
-    private boolean isCloned() {
-        long redial = environment.config().times().redial().toNanos();
-        return rival.filter(
-                        seen -> lastReadNanos - seen.firstNanos() > 0 && System.nanoTime() - seen.lastNanos() < redial)
-                .isPresent();
     }
 
     PeerInfo info() {
@@ -324,12 +292,12 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
                 consensusKey(),
                 silence(),
                 bytesIn.get(),
-                bytesOut.get(),
+                writer.bytesOut(),
                 outlet.queuedBytes(),
                 outlet.dropped(),
                 environment.reputation().penaltyScore(id),
-                isCloned(),
-                reportsClone(),
+                clones.isCloned(lastReadNanos),
+                clones.reportsClone(),
                 Transport.roundTrip(channel));
     }
 
@@ -382,7 +350,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         byte[] encoded = message.encode();
         channel.eventLoop().execute(() -> {
             if (channel.bytesBeforeWritable() <= MAX_BYTES_BEFORE_RECORDS) {
-                writeControl(FrameKind.PEERS, encoded);
+                writer.writeControl(FrameKind.PEERS, encoded);
             }
         });
     }
@@ -400,7 +368,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         channel.eventLoop().execute(() -> {
             channel.writeAndFlush(Frame.encode(channel.alloc(), FrameKind.REFUSE, refusal.encode()));
             // The peer closes when it has read the refusal. A reset right now could overtake that.
-            closeAfter(CLOSE_DELAY);
+            delayedClose.closeAfter(CLOSE_DELAY, scope);
         });
     }
 
@@ -419,7 +387,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
                     sameProcess ? ConnectionRefusal.of(ConnectionRefusal.Cause.DUPLICATE) : other.nodeKeyInUse();
             channel.writeAndFlush(Frame.encode(channel.alloc(), FrameKind.REFUSE, duplicate.encode()));
             if (!sameProcess) {
-                closeAfter(CLOSE_DELAY);
+                delayedClose.closeAfter(CLOSE_DELAY, scope);
             } else if (retiring) {
                 finish();
             } else {
@@ -439,37 +407,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
 
     /** Waits for the peer's part of a replacement. Its reading may be paused, as may the handshake of the successor. */
     private void awaitPeer() {
-        closeAfter(environment.config().times().handshake());
-    }
-
-    private void closeAfter(Duration timeout) {
-        if (closeTimer != null || !channel.isActive()) {
-            return;
-        }
-        // Such a connection has no slot in the peer table, but takes a file descriptor.
-        Optional<Lease> slot =
-                environment.limits().capacity(Resource.CLOSING_PEERS).reserve(scope, 1, channel::close);
-        if (slot.isEmpty()) {
-            channel.close();
-            return;
-        }
-        channel.closeFuture().addListener(closed -> slot.get().close());
-        startCloseTimer(timeout);
-    }
-
-    /**
-     * The timer starts again if this node has paused reading meanwhile: what the peer sent in time may still be unread.
-     */
-    private void startCloseTimer(Duration timeout) {
-        long pauses = ReadThrottle.pausesEnded(channel);
-        Runnable expired = () -> {
-            if (!closing && (ReadThrottle.isPaused(channel) || ReadThrottle.pausesEnded(channel) != pauses)) {
-                startCloseTimer(timeout);
-            } else {
-                channel.close();
-            }
-        };
-        closeTimer = channel.eventLoop().schedule(expired, timeout.toMillis(), TimeUnit.MILLISECONDS);
+        delayedClose.closeAfter(environment.config().times().handshake(), scope);
     }
 
     /** Closes the connection without telling the peer. Any thread. */
@@ -502,60 +440,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         if (retiring) {
             return; // the successor will send the queue
         }
-        // The flushes below make the channel writable again, which needs no further call.
-        isDraining = true;
-        try {
-            writeFrames();
-        } finally {
-            isDraining = false;
-        }
-    }
-
-    private void writeFrames() {
-        for (int written = 0; channel.isActive() && channel.isWritable(); ) {
-            if (written >= TURN_BYTES) {
-                wake();
-                break;
-            }
-            SendStep<WireEncoding.Encoded> step = outlet.next();
-            if (!(step instanceof SendStep.Write<WireEncoding.Encoded> write)) {
-                if (step instanceof SendStep.Wait<WireEncoding.Encoded> wait) {
-                    wakeAfter(wait.nanos());
-                }
-                break;
-            }
-            MessageKind kind = write.message().kind();
-            ByteBuf frame = Frame.of(
-                    channel.alloc(), Priority.of(kind), write.message().bytes(), write.offset(), write.length());
-            int size = frame.readableBytes();
-            environment.traffic().sent(kind, size);
-            bytesOut.addAndGet(size);
-            written += size;
-            isUnflushed = true;
-            channel.write(frame);
-            if (!channel.isWritable()) {
-                flush();
-            }
-        }
-        flush();
-    }
-
-    private void flush() {
-        if (isUnflushed) {
-            isUnflushed = false;
-            channel.flush();
-        }
-    }
-
-    private void wakeAfter(long nanos) {
-        ScheduledFuture<?> earlier = drainTimer;
-        if (earlier != null && !earlier.isDone()) {
-            if (earlier.getDelay(TimeUnit.NANOSECONDS) <= nanos) {
-                return;
-            }
-            earlier.cancel(false);
-        }
-        drainTimer = channel.eventLoop().schedule((Runnable) this::wake, nanos, TimeUnit.NANOSECONDS);
+        writer.drain();
     }
 
     /** Gives what waits to the connection that replaces this one, or else drops it. */
@@ -567,12 +452,6 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
             outlet.moveTo(other.outlet);
             other.wake();
         }
-    }
-
-    private void writeControl(FrameKind kind, byte[] content) {
-        environment.traffic().transportSent(Frame.HEADER_BYTES + content.length);
-        bytesOut.addAndGet(Frame.HEADER_BYTES + content.length);
-        channel.writeAndFlush(Frame.encode(channel.alloc(), kind, content));
     }
 
     @Override
@@ -664,7 +543,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
             }
             case CLONE -> {
                 environment.traffic().transportReceived(Frame.HEADER_BYTES);
-                cloneReportedNanos = Optional.of(lastReadNanos);
+                clones.onNotice(lastReadNanos);
                 yield Optional.empty();
             }
             case REFUSE -> {
@@ -708,10 +587,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
         if (channel.isWritable()) {
-            stalledChecks = 0;
-            if (!isDraining) {
-                wake();
-            }
+            writer.onWritable();
         }
     }
 
@@ -722,31 +598,21 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
                 case READER_IDLE ->
                     disconnect(
                             "idle timeout after " + environment.config().times().idle());
-                case WRITER_IDLE -> keepAlive();
+                case WRITER_IDLE -> {
+                    if (!writer.keepAlive()) {
+                        disconnect("write timeout after "
+                                + environment.config().times().idle());
+                    }
+                }
                 case ALL_IDLE -> {}
             }
-        }
-    }
-
-    private void keepAlive() {
-        if (channel.isWritable()) {
-            stalledChecks = 0;
-            writeControl(FrameKind.PING, new byte[0]);
-            return;
-        }
-        NetworkConfig.Times times = environment.config().times();
-        if (++stalledChecks > times.idle().toMillis() / times.keepAlive().toMillis()) {
-            disconnect("write timeout after " + times.idle());
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         closing = true;
-        Future<?> timer = closeTimer;
-        if (timer != null) {
-            timer.cancel(false); // the timer would keep the connection in memory
-        }
+        delayedClose.cancel();
         messages.close();
         environment.peerTable().remove(this, () -> {
             environment.listener().disconnected(id, info());

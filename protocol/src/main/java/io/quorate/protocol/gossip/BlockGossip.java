@@ -83,7 +83,7 @@ public final class BlockGossip {
         } else if (proposal instanceof Message.ProposalMessage whole
                 && fetcher.expects(whole.proposal().block().id())) {
             // consensus.md, Wanted blocks: no other body of the round can keep a needed one from being verified.
-            verifier.verify(from, new Message.BlockResponse(whole.proposal().block(), Optional.empty(), true));
+            verifier.verifyNeeded(from, whole.proposal().block());
         }
     }
 
@@ -112,11 +112,7 @@ public final class BlockGossip {
 
     /** Handles a requested block whose body is not verified, because nothing named it when it arrived. */
     public void onUnprovenBlock(PeerId from, Message.BlockResponse response, Content.UnprovenBlock content) {
-        onResponse(
-                from,
-                response,
-                content.finalization(),
-                () -> verifier.verify(from, new Message.BlockResponse(content.block(), Optional.empty(), true)));
+        onResponse(from, response, content.finalization(), () -> verifier.verifyNeeded(from, content.block()));
     }
 
     /** Handles the finalization that came with a block, if any, and runs {@code use} if consensus lacks the block. */

@@ -401,7 +401,7 @@ public final class CatchUp {
                 i.remove();
                 waitingBytes -= footprint(block);
                 proven = true;
-                verifier.verify(server.orElseThrow(), new Message.BlockResponse(block, Optional.empty(), true));
+                verifier.verifyNeeded(server.orElseThrow(), block);
             }
         }
     }

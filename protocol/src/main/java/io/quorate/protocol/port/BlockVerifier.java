@@ -1,7 +1,9 @@
 package io.quorate.protocol.port;
 
+import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
+import java.util.Optional;
 
 /** Verifies a block outside the replica's thread, once the replica has rebuilt it or knows that it needs it. */
 public interface BlockVerifier {
@@ -10,4 +12,9 @@ public interface BlockVerifier {
      * as a message of that peer, unless a full queue drops it.
      */
     void verify(PeerId from, Message message);
+
+    /** Queues a whole block that has arrived before the replica knew that it needs it. It comes back as an answer by id. */
+    default void verifyNeeded(PeerId from, Block block) {
+        verify(from, new Message.BlockResponse(block, Optional.empty(), true));
+    }
 }

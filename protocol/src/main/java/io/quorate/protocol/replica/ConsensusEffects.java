@@ -15,7 +15,6 @@ import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.port.SigningJournal;
-import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.safety.SafetyRules;
 import io.quorate.protocol.types.Block;
@@ -38,36 +37,18 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
-import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Performs the actions of consensus through the ports, and answers its queries. It appends to the journal at once, but puts messages into the
  * {@link Outbox}, where they wait until the step has synced the journal.
  */
 final class ConsensusEffects implements Effects, Queries {
-    /**
-     * Certificates are normally written to the block store together with the next final block. If this many wait, they
-     * are written without one.
-     */
-    private static final int MAX_UNARCHIVED = 4_096;
-
-    /**
-     * If the journal holds more blocks than this, compaction moves the empty ones to the block store. Empty blocks do
-     * not count towards the block memory, so nothing else limits their number.
-     */
-    private static final int MAX_JOURNALED_BLOCKS = 1_024;
-
-    /** After this many bytes of blocks, a full journal is compacted even if the floor has not risen. */
-    private static final long COMPACTION_THRESHOLD_BYTES = 128L << 20;
 
     /**
      * A proposal carries its entry certificate only if the signatures are no longer than this. Most peers have formed
@@ -78,14 +59,10 @@ final class ConsensusEffects implements Effects, Queries {
     private final ReplicaPorts replicaPorts;
     private final Genesis genesis;
     private final Observer observer;
-    private final SigningJournal journal;
-    /**
-     * The safety rules are kept even without a key, so that a validator that runs without its key for a while does not
-     * forget its votes.
-     */
-    private final SafetyRules safetyRules = new SafetyRules();
 
-    private final List<Certificate> unarchived = new ArrayList<>();
+    private final SigningJournal journal;
+    private final JournalKeeper keeper;
+    private final SafetyRules safetyRules;
     private final EpochSigner signer;
     private final VoteSigner voteSigner;
     private final Outbox outbox;
@@ -97,17 +74,13 @@ final class ConsensusEffects implements Effects, Queries {
     private EpochRules rules;
     private EpochSets sets;
 
-    private Optional<Round> compactedAt = Optional.empty();
-    private Optional<Epoch> silencedIn = Optional.empty();
-    /** The size of the blocks written since the journal was last compacted. */
-    private long storedBytes;
-
     private boolean restoring = true;
 
     private final Supplier<ConsensusState> state;
 
     ConsensusEffects(
             ReplicaServices services,
+            JournalKeeper keeper,
             EpochSigner signer,
             RecentProposals proposals,
             TransactionPool pool,
@@ -116,6 +89,8 @@ final class ConsensusEffects implements Effects, Queries {
         this.replicaPorts = services.ports();
         this.observer = replicaPorts.observer();
         this.journal = services.journal();
+        this.keeper = keeper;
+        this.safetyRules = keeper.safetyRules();
         this.genesis = services.genesis();
         this.rules = EpochRules.after(replicaPorts.store().state(), replicaPorts.application(), genesis);
         this.signer = signer;
@@ -129,109 +104,6 @@ final class ConsensusEffects implements Effects, Queries {
         this.sets = StoredEpochs.read(replicaPorts.store(), replicaPorts.application(), genesis);
 
         this.state = state;
-    }
-
-    // ---- start and end
-
-    /**
-     * Restores a certificate from the journal. The block store may lack it, so it is written with the next final block.
-     */
-    void restore(Certificate certificate) {
-        keep(certificate);
-    }
-
-    void restore(Vote vote) {
-        safetyRules.record(vote);
-    }
-
-    void raiseFloor(Round round) {
-        safetyRules.raiseFloor(round);
-    }
-
-    /**
-     * Journals a verified vote of this replica's key that this process did not cast, so that it never contradicts that
-     * vote. Returns false if the vote is known or no longer matters.
-     */
-    boolean adopt(Vote vote) {
-        // consensus.md, Before the first vote of a process: from now on the vote counts as if the journal had never
-        // lost it.
-        boolean isNew = safetyRules.adopt(vote);
-        if (isNew) {
-            signer.cancel(vote.subject()::contradicts);
-            journal.append(new Entry.Signed(vote));
-            outbox.requireSync();
-        }
-        return isNew;
-    }
-
-    /** Returns whether there is no record that anything was ever signed. */
-    boolean hasSignedNothing() {
-        return safetyRules.isEmpty();
-    }
-
-    void resume(Round round) {
-        safetyRules.forget(round);
-    }
-
-    /** Journals that another node signs with this replica's key, so that a restart does not end the silence. */
-    void recordSilence(Epoch epoch) {
-        silencedIn = Optional.of(epoch);
-        journal.append(new Entry.Silenced(epoch));
-        outbox.requireSync();
-    }
-
-    void restoreSilence(Epoch epoch) {
-        silencedIn = Optional.of(epoch);
-    }
-
-    /** Makes the step durable with one sync. If the journal is full, it is compacted to its live entries. */
-    void sync(ConsensusState now) {
-        journal.sync();
-        // Compaction rewrites the whole journal, so it must gain something. Until the floor rises, it removes only
-        // evicted blocks, and no votes or certificates.
-        if (journal.isFull()
-                && (storedBytes > COMPACTION_THRESHOLD_BYTES || !compactedAt.equals(Optional.of(now.closed())))) {
-            compactedAt = Optional.of(now.closed());
-            compactJournal(now);
-        }
-    }
-
-    private void compactJournal(ConsensusState now) {
-        // consensus.md, Persist before send: a certificate or block may leave the journal only if it is below a durable
-        // finalization, or is itself durable in the block store. The store is therefore synced before the journal is
-        // replaced.
-        List<Block> blocks = now.journaled();
-        Map<Boolean, List<Block>> leaves = blocks.stream()
-                .collect(Collectors.partitioningBy(block -> blocks.size() > MAX_JOURNALED_BLOCKS
-                        && block.transactions().isEmpty()));
-        List<Block> leaving = leaves.getOrDefault(true, List.of());
-        if (now.closed().isAfter(now.finalized()) || !leaving.isEmpty()) {
-            archive(leaving);
-        }
-        replicaPorts.store().sync();
-        raiseFloor(now.closed());
-        journal.replace(live(now, leaves.getOrDefault(false, List.of())));
-        storedBytes = 0;
-    }
-
-    /** Returns the journal entries that a replica needs to continue from here. */
-    List<Entry> live(ConsensusState now) {
-        return live(now, now.journaled());
-    }
-
-    private List<Entry> live(ConsensusState now, List<Block> blocks) {
-        List<Entry> live = new ArrayList<>();
-        // The floor may be above finality, because importing a signing history raises it to that history's floor.
-        live.add(new Entry.Floor(safetyRules.floor()));
-        silencedIn
-                .filter(epoch -> !now.round().epoch().isAfter(epoch))
-                .ifPresent(epoch -> live.add(new Entry.Silenced(epoch)));
-        safetyRules.resumed().forEach(round -> live.add(new Entry.Resumed(round)));
-        safetyRules.votes().forEach(vote -> live.add(new Entry.Signed(vote)));
-        blocks.forEach(block -> live.add(new Entry.Stored(block)));
-        now.recentCertificates().forEach(certificate -> live.add(new Entry.Held(certificate)));
-        evidenceGossip.pooled().forEach(evidence -> live.add(new Entry.PooledEvidence(evidence)));
-        return live;
     }
 
     EpochSets sets() {
@@ -321,34 +193,13 @@ final class ConsensusEffects implements Effects, Queries {
 
     @Override
     public void storeCertificate(Certificate certificate) {
-        journal.append(new Entry.Held(certificate));
-        // consensus.md, Persist before send: this replica's next vote may depend on a notarization or nullification, so
-        // these need a sync. A finalization can wait for the next one, because a quorum's finalize votes are on disk
-        // and losing it changes no decision.
-        if (certificate.kind() != VoteKind.FINALIZE) {
-            outbox.requireSync();
-        }
-        keep(certificate);
+        keeper.storeCertificate(certificate);
         observer.certified(certificate);
-    }
-
-    private void keep(Certificate certificate) {
-        if (unarchived.size() == MAX_UNARCHIVED) {
-            archive(List.of());
-        }
-        unarchived.add(certificate);
-    }
-
-    private void archive(List<Block> unfinal) {
-        replicaPorts.store().archive(List.copyOf(unarchived), unfinal);
-        unarchived.clear();
     }
 
     @Override
     public void store(Block block) {
-        storedBytes += block.header().bodySize();
-        journal.append(new Entry.Stored(block));
-        outbox.requireSync();
+        keeper.store(block);
     }
 
     @Override
@@ -388,8 +239,7 @@ final class ConsensusEffects implements Effects, Queries {
                         execution.events(),
                         finalization,
                         next,
-                        List.copyOf(unarchived)));
-        unarchived.clear();
+                        keeper.takeUnarchived()));
         pool.remove(block, execution.results());
         next.ifPresent(this::begin);
         Round round = finalization
@@ -450,7 +300,7 @@ final class ConsensusEffects implements Effects, Queries {
     @Override
     public void decided(Certificate finalization) {
 
-        raiseFloor(finalization.round());
+        keeper.raiseFloor(finalization.round());
     }
 
     @Override

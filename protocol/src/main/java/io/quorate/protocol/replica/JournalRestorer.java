@@ -9,11 +9,7 @@ import java.util.List;
 
 /** Gives each entry of the journal back to the parts that held it before the restart. */
 record JournalRestorer(
-        Consensus consensus,
-        ConsensusEffects effects,
-        EvidenceGossip evidenceGossip,
-        KeyGuard keyGuard,
-        BlockStore store)
+        Consensus consensus, JournalKeeper keeper, EvidenceGossip evidenceGossip, KeyGuard keyGuard, BlockStore store)
         implements Entry.Visitor {
     /**
      * The number of certificates that are read from the store at a time. A page must be larger than one round, which
@@ -27,13 +23,13 @@ record JournalRestorer(
 
     @Override
     public void onSigned(Entry.Signed entry) {
-        effects.restore(entry.vote());
+        keeper.restore(entry.vote());
         consensus.restore(entry.vote());
     }
 
     @Override
     public void onHeld(Entry.Held entry) {
-        effects.restore(entry.certificate());
+        keeper.restore(entry.certificate());
         consensus.restore(entry.certificate());
     }
 
@@ -54,12 +50,12 @@ record JournalRestorer(
 
     @Override
     public void onResumed(Entry.Resumed entry) {
-        effects.resume(entry.round());
+        keeper.resume(entry.round());
     }
 
     @Override
     public void onFloor(Entry.Floor entry) {
-        effects.raiseFloor(entry.round());
+        keeper.raiseFloor(entry.round());
         restoreArchived(entry.round());
     }
 

@@ -54,6 +54,7 @@ final class KeyGuard {
     private final EpochSigner epochSigner;
 
     private final Outbox outbox;
+    private final JournalKeeper keeper;
     private final ConsensusEffects effects;
     private final Consensus consensus;
     private final BooleanSupplier stillCatchingUp;
@@ -81,6 +82,7 @@ final class KeyGuard {
             EpochSigner epochSigner,
             Outbox outbox,
             Peers peers,
+            JournalKeeper keeper,
             ConsensusEffects effects,
             Consensus consensus,
             BooleanSupplier stillCatchingUp) {
@@ -89,6 +91,7 @@ final class KeyGuard {
         this.epochSigner = epochSigner;
 
         this.outbox = outbox;
+        this.keeper = keeper;
         this.effects = effects;
         this.consensus = consensus;
         this.startup = new StartupGuard(config.doppelgangerCheck(), config.signsAtOnce());
@@ -98,7 +101,7 @@ final class KeyGuard {
     /** Restores from the journal that another node signed with this key in an epoch, unless that epoch is over. */
     void restoreSilence(Epoch epoch) {
         if (!consensus.state().round().epoch().isAfter(epoch)) {
-            effects.restoreSilence(epoch);
+            keeper.restoreSilence(epoch);
             startup.silence(epoch, SigningChange.Reason.SILENCE_RESTORED);
         }
     }
@@ -210,7 +213,7 @@ final class KeyGuard {
     private List<Vote> adopt(List<Vote> votes) {
         List<Vote> unknown = new ArrayList<>();
         for (Vote vote : votes) {
-            if (effects.adopt(vote)) {
+            if (keeper.adopt(vote)) {
                 unknown.add(vote);
             }
         }
@@ -270,7 +273,7 @@ final class KeyGuard {
         // from contradicting each other. They do not silence each other.
         if (startup.state() != SigningState.SILENCED && !epochSigner.isRemote()) {
             startup.silence(epoch, SigningChange.Reason.DOPPELGANGER_FOUND);
-            effects.recordSilence(epoch);
+            keeper.recordSilence(epoch);
             consensus.stopVoting();
             outbox.afterSync(() -> replicaPorts.observer().silenced(epoch, proof));
         }

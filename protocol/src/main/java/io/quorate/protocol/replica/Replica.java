@@ -83,6 +83,7 @@ public final class Replica implements Ingress.Knowledge {
     private final LagDetector lagDetector;
     private final TransactionPool pool;
     private final EvidenceGossip evidenceGossip;
+    private final JournalKeeper keeper;
     private final ConsensusEffects effects;
     private final Consensus consensus;
     private final EpochSigner signer;
@@ -126,17 +127,20 @@ public final class Replica implements Ingress.Knowledge {
         GossipAllowance allowance =
                 new GossipAllowance(replicaPorts.limits().tree().offenders());
         this.forwarder = new Forwarder(mempool, outbox, allowance::isWithheld);
-        this.pool = new TransactionPool(mempool, replicaPorts, signer, forwarder, allowance, peers);
+        TransactionRouter router = new TransactionRouter(mempool, forwarder, peers, replicaPorts.limits());
+        this.pool = new TransactionPool(mempool, replicaPorts, router, allowance);
+        PendingWork pending = new PendingWork(pool, mempool, router, signer, peers, this::state);
         ReplicaServices services = new ReplicaServices(config.genesis(), replicaPorts, journal, outbox, peers);
         this.evidenceGossip = new EvidenceGossip(services, pool);
         RecentProposals proposals = new RecentProposals();
-        this.effects = new ConsensusEffects(services, signer, proposals, pool, evidenceGossip, this::state);
+        this.keeper = new JournalKeeper(services, signer, evidenceGossip);
+        this.effects = new ConsensusEffects(services, keeper, signer, proposals, pool, evidenceGossip, this::state);
         this.consensus = new Consensus(
                 new ConsensusConfig(config.genesis().chain(), config.haltHeight(), config.blockMemory()),
                 new ConsensusPorts(
                         effects,
                         effects,
-                        new PoolAdapter(pool, peers, this::state),
+                        pending,
                         replicaPorts.observer(),
                         replicaPorts.application(),
                         config.filter(),
@@ -146,8 +150,8 @@ public final class Replica implements Ingress.Knowledge {
                 head.epoch(),
                 head.block(),
                 finalization);
-        this.keyGuard =
-                new KeyGuard(config, replicaPorts, signer, outbox, peers, effects, consensus, this::isStillCatchingUp);
+        this.keyGuard = new KeyGuard(
+                config, replicaPorts, signer, outbox, peers, keeper, effects, consensus, this::isStillCatchingUp);
         this.viewTrigger = new ViewTrigger(config.genesis().chain(), replicaPorts.account(), pool);
         this.lagDetector = new LagDetector(peers, head.block().height(), StartupGuard.isQuorumAlone(consensus.state()));
         this.requests = new RequestServer(
@@ -200,12 +204,12 @@ public final class Replica implements Ingress.Knowledge {
         // synced, and the first vote may rest on the last of them.
         replicaPorts.store().sync();
         journal.recover(
-                new JournalRestorer(consensus, effects, evidenceGossip, keyGuard, replicaPorts.store())::restore);
+                new JournalRestorer(consensus, keeper, evidenceGossip, keyGuard, replicaPorts.store())::restore);
         effects.restored();
-        boolean hasSigningHistory = !effects.hasSignedNothing();
+        boolean hasSigningHistory = !keeper.hasSignedNothing();
         // Every round up to the last finalization is decided, so nothing is signed there again, even if the journal is
         // older than the store.
-        effects.raiseFloor(state().finalized());
+        keeper.raiseFloor(state().finalized());
         keyGuard.start(time, hasSigningHistory);
         consensus.start();
         keyGuard.trySigning(time);
@@ -465,7 +469,7 @@ public final class Replica implements Ingress.Knowledge {
 
     private void release() {
         if (outbox.needsSync()) {
-            effects.sync(state());
+            keeper.sync(state());
         }
         outbox.release();
     }
@@ -718,7 +722,7 @@ public final class Replica implements Ingress.Knowledge {
 
     /** Returns the entries that the journal must keep. This may be called only between two steps. */
     public List<Entry> live() {
-        return effects.live(state());
+        return keeper.live(state());
     }
 
     /** Returns whether a block is held: the finalized head, or one above it. */

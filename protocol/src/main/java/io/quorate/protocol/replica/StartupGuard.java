@@ -71,7 +71,7 @@ final class StartupGuard {
     private static final int STALE_EPOCH_WAIT_TICKS = 70 * Replica.TICKS_PER_SECOND;
 
     /** A doppelganger that runs votes in every view, so the check ends after this many whole views. */
-    private static final int DOPPELGANGER_VIEWS = 2;
+    static final int DOPPELGANGER_VIEWS = 2;
 
     /** In this time a transaction reaches the leader, its proposal a doppelganger, and the vote comes back, with a Delta to spare. */
     private static final int LISTENING_DELTAS = 4;
@@ -80,7 +80,7 @@ final class StartupGuard {
     private static final int RETRY_PERIODS = 2;
 
     /** The assumed bound on the difference between this node's clock and a leader's. */
-    private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(10);
+    static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(10);
 
     private final HistoryAnswers answers = new HistoryAnswers();
     private boolean doppelgangerCheck;
@@ -95,18 +95,8 @@ final class StartupGuard {
     /** The ticks since the guard began to ask, or since the doppelganger check began. */
     private int ticks;
 
-    // What the process found on its disk, and what it has learned about that since.
-    private Height headAtStart = Height.ZERO;
-    private Round finalizedAtStart = Round.GENESIS;
-    private boolean journalWasEmpty;
-    private boolean signerHasVotes;
-    private boolean journalLackedVote;
-    private boolean othersWereAhead;
-
-    // The latest time at which the process may have started. Each tick corrects it, because the clock may still be
-    // wrong when a machine has just booted.
-    private long startMillis;
-    private long uptimeMillis;
+    private final DiskAtStart disk = new DiskAtStart();
+    private final ObservedViews observed = new ObservedViews();
 
     // For AWAITING_BLOCKS: the last final block, and the ticks since it became final.
     private Height head = Height.ZERO;
@@ -114,12 +104,6 @@ final class StartupGuard {
 
     // For AWAITING_REMAINING_ANSWERS: the tick at which that wait began.
     private Optional<Integer> quorumAt = Optional.empty();
-
-    // For DOPPELGANGER_CHECK: the views that have begun during the check, the round at the previous tick, and the ticks
-    // in that round.
-    private int viewsObserved;
-    private int ticksInRound;
-    private Round lastRound = Round.GENESIS;
 
     // For SILENCED: the epoch in which the doppelganger was found.
     private Epoch silencedIn = Epoch.ZERO;
@@ -145,10 +129,7 @@ final class StartupGuard {
     void start(BlockTime now, ConsensusState consensus, boolean hasSigningHistory) {
         answers.begin(now);
         answeredAt = now;
-        startMillis = now.millis();
-        headAtStart = consensus.head().height();
-        finalizedAtStart = consensus.finalized();
-        journalWasEmpty = !hasSigningHistory;
+        disk.start(now, consensus, hasSigningHistory);
         if (state == SigningState.AWAITING_QUORUM && isBeforeGenesis(consensus, now)) {
             state = SigningState.AWAITING_GENESIS;
         }
@@ -156,14 +137,13 @@ final class StartupGuard {
 
     /** Records an answer to a query of this process, and whether it contained a vote that the journal lacked. */
     void onAnswer(HistoryAnswer answer, boolean hasNewVote) {
-        journalLackedVote |= hasNewVote;
-        othersWereAhead |= answer.finalized().isAfter(finalizedAtStart);
+        disk.onAnswer(answer, hasNewVote);
         answers.add(answer);
     }
 
     /** Records that a remote signer holds votes of this validator's key. Its journal is then the one that counts. */
     void onSignerHasVotes() {
-        signerHasVotes = true;
+        disk.onSignerHasVotes();
     }
 
     /**
@@ -171,7 +151,7 @@ final class StartupGuard {
      * doppelganger's, so a doppelganger check that is under way begins again.
      */
     void onUnknownVote() {
-        journalLackedVote = true;
+        disk.onUnknownVote();
         if (state == SigningState.DOPPELGANGER_CHECK) {
             beginListening();
         }
@@ -179,8 +159,7 @@ final class StartupGuard {
 
     private void beginListening() {
         ticks = 0;
-        viewsObserved = 0;
-        ticksInRound = 0;
+        observed.reset();
     }
 
     /** Stops the signing until an epoch after the given one, because another node uses this validator's key. */
@@ -199,16 +178,11 @@ final class StartupGuard {
             awaitNextEpoch(consensus, now);
         }
         ticks++;
-        uptimeMillis += Replica.TICK.toMillis();
-        BlockTime latest = BlockTime.max(now, consensus.head().header().time());
-        startMillis = Math.max(startMillis, latest.millis() - uptimeMillis);
+        disk.onTick(consensus, now);
         ticksAtHead = consensus.head().height().equals(head) ? ticksAtHead + 1 : 0;
         head = consensus.head().height();
         if (state == SigningState.DOPPELGANGER_CHECK && !catchingUp) {
-            // The round at the first tick does not count, because it began before the check.
-            viewsObserved += ticks > 1 && !consensus.round().equals(lastRound) ? 1 : 0;
-            ticksInRound = consensus.round().equals(lastRound) ? ticksInRound + 1 : 0;
-            lastRound = consensus.round();
+            observed.onTick(consensus.round(), ticks <= 1);
         }
         boolean due = isAsking()
                 && (answers.hasUnfinished() || ticks % (RETRY_PERIODS * StatusSchedule.periodTicks(delta)) == 0);
@@ -269,18 +243,20 @@ final class StartupGuard {
     private void finishAsking(ConsensusState consensus, BlockTime now, Reason why) {
         // On a new chain all validators start together. Nobody has voted yet, and if all of them listened for a
         // doppelganger, there would be no views to listen to.
-        boolean isNewChain =
-                headAtStart.equals(Height.ZERO) && journalWasEmpty && !journalLackedVote && !othersWereAhead;
-        if (!isNewChain && mayHaveLostVotes(consensus) && !isQuorumAlone(consensus) && !haveAllAnswered(consensus)) {
+        boolean isNewChain = disk.isOfNewChain();
+        if (!isNewChain
+                && disk.mayHaveLostVotes(consensus)
+                && !isQuorumAlone(consensus)
+                && !haveAllAnswered(consensus)) {
             // A lost vote may still be unknown, and the earlier process may have been one view ahead of the others.
             uncertainUpTo = new Round(
                     consensus.round().epoch(), consensus.round().view().next());
         }
         answeredAt = now;
-        lastRound = consensus.round();
+        observed.beginIn(consensus.round());
         beginListening();
         // A sole validator that has waited for blocks has listened for as long as the check would take.
-        boolean hasListened = mayHaveLaterSet(consensus, now) && trustsItsBlocks(consensus);
+        boolean hasListened = mayHaveLaterSet(consensus, now) && disk.trustsItsBlocks(consensus);
         moveTo(
                 doppelgangerCheck && !isNewChain && !hasListened
                         ? SigningState.DOPPELGANGER_CHECK
@@ -296,8 +272,8 @@ final class StartupGuard {
     private boolean hasListenedEnough(ConsensusState consensus) {
         int least = listeningTicks(consensus);
         return ticks >= doppelgangerTicks(consensus)
-                || (ticks >= least && viewsObserved >= DOPPELGANGER_VIEWS)
-                || (ticksInRound >= least && !mayHaveLostVotes(consensus) && !isQuorumAlone(consensus));
+                || (ticks >= least && observed.count() >= DOPPELGANGER_VIEWS)
+                || (observed.ticksInRound() >= least && !disk.mayHaveLostVotes(consensus) && !isQuorumAlone(consensus));
     }
 
     /**
@@ -323,7 +299,7 @@ final class StartupGuard {
 
     // ---- conditions and time limits
 
-    /** Validators of release 0.5.0 do not wait. Once they have finalized a block, waiting would only harm the chain. */
+    /** Once other validators have finalized a block, waiting would only harm the chain. */
     private static boolean isBeforeGenesis(ConsensusState consensus, BlockTime now) {
         return consensus.head().height().equals(Height.ZERO)
                 && consensus.head().header().time().isAfter(now);
@@ -350,32 +326,13 @@ final class StartupGuard {
                 .isPresent();
     }
 
-    /**
-     * Returns whether the key may have cast votes that no journal holds. Missed blocks are no sign of that, because every
-     * restart misses some. Neither is an empty journal in an epoch that began after this process, as that of a new key.
-     */
-    private boolean mayHaveLostVotes(ConsensusState consensus) {
-        boolean isOlderThanEpoch = consensus.epoch().time().millis() > startMillis + MAX_CLOCK_SKEW.toMillis();
-        return journalLackedVote || (journalWasEmpty && !signerHasVotes && !isOlderThanEpoch);
-    }
-
     /** Returns whether this validator could finalize alone in an epoch that the chain may have left long ago. */
     private boolean mayHaveLaterSet(ConsensusState consensus, BlockTime now) {
         return doppelgangerCheck && consensus.endsEpoch(now) && isQuorumAlone(consensus);
     }
 
-    /**
-     * Returns whether this is the only validator, and nothing suggests that its disk is old. Such a chain stands still
-     * while its node is down, so an overdue epoch is normal after a restart.
-     */
-    private boolean trustsItsBlocks(ConsensusState consensus) {
-        // The votes of the earlier process explain a few new blocks.
-        long newBlocks = consensus.head().height().number() - headAtStart.number();
-        return consensus.epoch().set().size() == 1 && !journalWasEmpty && newBlocks <= DOPPELGANGER_VIEWS;
-    }
-
     private int blocksTicks(ConsensusState consensus) {
-        return trustsItsBlocks(consensus) ? DEFAULT_WAIT_TICKS : STALE_EPOCH_WAIT_TICKS;
+        return disk.trustsItsBlocks(consensus) ? DEFAULT_WAIT_TICKS : STALE_EPOCH_WAIT_TICKS;
     }
 
     /** A lost vote may have reached only a validator that has not answered. But that one may be down. */
@@ -384,7 +341,7 @@ final class StartupGuard {
             // This validator had its quorum at once, so the others have not even had time to connect.
             return DEFAULT_WAIT_TICKS;
         }
-        return mayHaveLostVotes(consensus) ? STRAGGLER_WAIT_TICKS : 0;
+        return disk.mayHaveLostVotes(consensus) ? STRAGGLER_WAIT_TICKS : 0;
     }
 
     /** Returns the ticks that cover 4 Delta. The first of them may come at once. */
@@ -399,7 +356,7 @@ final class StartupGuard {
      */
     private int doppelgangerTicks(ConsensusState consensus) {
         boolean leavesViewToOthers =
-                mayHaveLostVotes(consensus) && consensus.epoch().set().isQuorum(answers.counted(consensus));
+                disk.mayHaveLostVotes(consensus) && consensus.epoch().set().isQuorum(answers.counted(consensus));
         return Math.max(listeningTicks(consensus), leavesViewToOthers ? LOST_JOURNAL_WAIT_TICKS : DEFAULT_WAIT_TICKS);
     }
 
@@ -415,7 +372,7 @@ final class StartupGuard {
 
     /** Returns whether the doppelganger check waits for further views. */
     boolean awaitsViews() {
-        return state == SigningState.DOPPELGANGER_CHECK && viewsObserved < DOPPELGANGER_VIEWS;
+        return state == SigningState.DOPPELGANGER_CHECK && observed.count() < DOPPELGANGER_VIEWS;
     }
 
     /** Returns whether the validator is in one of the states in which it asks for its earlier votes. */

@@ -1,9 +1,6 @@
 package io.quorate.protocol.replica;
 
-import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.consensus.ConsensusState;
-import io.quorate.protocol.gossip.Forwarder;
-import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.mempool.Admission;
 import io.quorate.protocol.mempool.Backlog;
@@ -21,8 +18,6 @@ import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
-import io.quorate.protocol.types.ValidatorIndex;
-import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,13 +30,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Adds admitted transactions to the mempool, and decides when peers get them. A new transaction is forwarded at
- * once. One that stays pending is sent again to each new leader, in case that leader has missed or dropped it.
- */
+/** Decides which transactions enter and leave the mempool, and which of them a leader can propose. */
 final class TransactionPool {
-    /** A transaction that is pending for this many views, while no older one of its member becomes final, is sent to each new leader again. */
-    private static final long STALE_VIEWS = 3;
 
     /** A pending transaction stays if its member's balance refills within this time. */
     private static final Duration MAX_WAIT_FOR_BALANCE = Duration.ofSeconds(2);
@@ -49,17 +39,11 @@ final class TransactionPool {
     /** A transaction that expires within this time may have expired when it reaches a leader whose clock is ahead. */
     private static final Duration MIN_LIFETIME = Duration.ofSeconds(5);
 
-    private static final int MAX_STALE_COUNT = Limits.MAX_FORWARDED;
-
     private static final int MAX_BANNED = 1_024;
 
-    private static final int MAX_STALE_BYTES = 72 * 1024;
-
     private final ReplicaPorts replicaPorts;
-    private final EpochSigner signer;
     private final TransactionRouter router;
     private final GossipAllowance allowance;
-    private final Peers peers;
     private final Mempool mempool;
     private final RecentPeak peak = new RecentPeak(2 * Replica.TICKS_PER_SECOND);
     private final DivergenceIsolation isolation;
@@ -85,21 +69,10 @@ final class TransactionPool {
     private long viewsEntered;
     private long addedSoFar;
 
-    /** The transactions with lower sequence numbers in the mempool are overdue (consensus.md, Fallback). */
-    private long overdueBefore;
-
-    TransactionPool(
-            Mempool mempool,
-            ReplicaPorts replicaPorts,
-            EpochSigner signer,
-            Forwarder forwarder,
-            GossipAllowance allowance,
-            Peers peers) {
+    TransactionPool(Mempool mempool, ReplicaPorts replicaPorts, TransactionRouter router, GossipAllowance allowance) {
         this.allowance = allowance;
         this.replicaPorts = replicaPorts;
-        this.signer = signer;
-        this.router = new TransactionRouter(mempool, forwarder, peers, replicaPorts.limits());
-        this.peers = peers;
+        this.router = router;
         this.mempool = mempool;
         Application application = replicaPorts.application();
         this.checks = application.checks(replicaPorts.store().state());
@@ -188,8 +161,7 @@ final class TransactionPool {
     /**
      * consensus.md, Idle: a transaction counts only if a leader can propose it, so that its sender pays for the block.
      */
-    private Optional<Transaction> firstProposable(
-            Stream<Transaction> transactions, List<Block> inFlight, BlockTime now) {
+    Optional<Transaction> firstProposable(Stream<Transaction> transactions, List<Block> inFlight, BlockTime now) {
         Set<TransactionId> proposed = new LinkedHashSet<>();
         inFlight.forEach(block -> block.transactions().forEach(each -> proposed.add(each.id())));
         return transactions
@@ -246,59 +218,18 @@ final class TransactionPool {
         return mempool.count() - inFlight < peak.get() * 3 / 5;
     }
 
-    /** See {@link io.quorate.protocol.consensus.TransactionSource#isPending}. */
-    boolean isPending(List<Block> inFlight, BlockTime now) {
-        return firstProposable(mempool.transactions(), inFlight, now).isPresent();
-    }
-
-    /** See {@link io.quorate.protocol.consensus.TransactionSource#remind}. */
-    void remind(Optional<PeerId> leader, List<Block> inFlight, BlockTime now) {
-        firstProposable(mempool.transactions(), inFlight, now).ifPresent(oldest -> router.remind(oldest, leader));
-    }
-
-    /** See {@link io.quorate.protocol.consensus.TransactionSource#enter}. */
-    boolean enter(ValidatorIndex leader, ValidatorSet set, List<Block> inFlight, BlockTime now) {
-        // consensus.md, Forwarding: a pending transaction is passed to each new leader until it is final.
+    void onView() {
         viewsEntered++;
         mempool.onView(viewsEntered);
-        boolean isPending = isPending(inFlight, now);
-        if (isPending && !signer.key().flatMap(set::indexOf).equals(Optional.of(leader))) {
-            router.repeat(stale(), peers.of(leader, set));
-        }
-        return isPending;
     }
 
-    /** See {@link io.quorate.protocol.consensus.TransactionSource#isStarved}. */
-    boolean isStarved(int views, BlockTime now) {
-        return mempool.pendingSinceBefore(viewsEntered - views, Integer.MAX_VALUE, Integer.MAX_VALUE).stream()
-                .anyMatch(each -> canBeProposed(each.value(), now));
+    long viewsEntered() {
+        return viewsEntered;
     }
 
-    void markOverdue() {
-        overdueBefore = mempool.nextNumber();
-    }
-
-    boolean hasOverdue(BlockTime now) {
-        return mempool.entries().stream()
-                .takeWhile(entry -> entry.number() < overdueBefore)
-                .anyMatch(entry -> canBeProposed(entry.transaction(), now));
-    }
-
-    private boolean canBeProposed(Transaction transaction, BlockTime now) {
+    boolean canBeProposed(Transaction transaction, BlockTime now) {
         return startsTimer(transaction, now)
                 && checks.checkInclusion(now, transaction).isEmpty();
-    }
-
-    private List<Transaction> stale() {
-        long mark = viewsEntered - STALE_VIEWS;
-
-        List<Verified<Transaction>> stale = mempool.pendingSinceBefore(mark, MAX_STALE_COUNT, MAX_STALE_BYTES);
-        if (stale.isEmpty()) {
-            // The oldest transaction may exceed that size if it holds evidence. It is then sent alone,
-            // so that it does not block the others.
-            stale = mempool.pendingSinceBefore(mark, 1, Transaction.MAX_EVIDENCE_BYTES);
-        }
-        return stale.stream().map(Verified::value).toList();
     }
 
     /** See {@link io.quorate.protocol.consensus.TransactionSource#offerPending}. This replica's own evidence comes first. */

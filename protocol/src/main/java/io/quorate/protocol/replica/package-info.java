@@ -11,7 +11,8 @@
  *
  * <pre>
  *   Replica           takes the inputs of a step, and passes each to the part that handles it
- *   ConsensusEffects  performs what consensus decides: it writes, signs and commits
+ *   ConsensusEffects  performs what consensus decides: it signs, sends and commits
+ *   JournalKeeper     keeps votes, certificates and blocks in the journal
  *   JournalRestorer   gives the entries of the journal back to the parts after a restart
  *   VoteSigner        checks a vote against the safety rules, has it signed, and journals it
  *   EpochSigner       gets signatures from the local key or from a remote signer
@@ -23,7 +24,8 @@
  *   HistoryAnswers    tracks which validators have reported this validator's earlier votes
  *   Halt              stops the replica at the height that the operator has set
  *   EvidenceGossip    keeps evidence, sends it to peers, and submits it to the chain
- *   TransactionPool   keeps pending transactions, and passes them to leaders
+ *   TransactionPool   keeps pending transactions
+ *   PendingWork       shows them to consensus, and passes them to leaders
  * </pre>
  *
  * <p>This package may depend on every package of {@code protocol}.

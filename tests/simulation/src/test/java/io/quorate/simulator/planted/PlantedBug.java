@@ -26,7 +26,7 @@ public enum PlantedBug implements Plantable {
             advise("protocol.types.ValidatorSet", "isQuorum", PlantedAdvice.ByCount.class)),
     NO_SYNC(
             "votes are sent without a sync of the journal",
-            leaveOut("protocol.replica.ConsensusEffects", "sync", "protocol.port.SigningJournal", "sync")),
+            leaveOut("protocol.replica.JournalKeeper", "sync", "protocol.port.SigningJournal", "sync")),
     JOURNAL_BATCH_NOT_FORCED(
             "the journal writes a batch without forcing it to the disk",
             leaveOut("storage.journal.FileSigningJournal", "writeBatch", "storage.journal.Segment", "force")),
@@ -109,14 +109,13 @@ public enum PlantedBug implements Plantable {
             advise("protocol.consensus.ProposalValidator", "validateExecution", PlantedAdvice.AlwaysValid.class)),
     CERTIFICATES_NOT_KEPT(
             "a certificate is not persisted before the vote on it",
-            leaveOut(
-                    "protocol.replica.ConsensusEffects", "storeCertificate", "protocol.port.SigningJournal", "append")),
+            leaveOut("protocol.replica.JournalKeeper", "storeCertificate", "protocol.port.SigningJournal", "append")),
     BLOCKS_NOT_KEPT(
             "a block is not persisted before the vote for it",
-            leaveOut("protocol.replica.ConsensusEffects", "store", "protocol.port.SigningJournal", "append")),
+            leaveOut("protocol.replica.JournalKeeper", "store", "protocol.port.SigningJournal", "append")),
     JOURNAL_CUT_TOO_EARLY(
             "the journal is cut before the finality above it is durable",
-            leaveOut("protocol.replica.ConsensusEffects", "compactJournal", "protocol.port.BlockStore", "sync")),
+            leaveOut("protocol.replica.JournalKeeper", "compactJournal", "protocol.port.BlockStore", "sync")),
     CHECKPOINT_AHEAD_OF_BLOCKS(
             "a checkpoint is written before its blocks are durable",
             leaveOut("protocol.checkpoint.CheckpointWriter", "step", "protocol.checkpoint.StateDisk", "sync")),
@@ -179,12 +178,12 @@ public enum PlantedBug implements Plantable {
     SEARCH_SILENCED(
             "bad bodies keep a rebuilt block from being verified, and four attempts of its search request nothing",
             advise("protocol.ingress.MessageVerifier", "body", SilencedSearch.CountsBodyUnchecked.class),
-            leaveOut("protocol.gossip.BlockGossip", "onProposalVote", "protocol.port.BlockVerifier", "verify"),
+            leaveOut("protocol.gossip.BlockGossip", "onProposalVote", "protocol.port.BlockVerifier", "verifyNeeded"),
             advise("protocol.fetch.BlockRebuilder", "whole", SilencedSearch.NotesCompleteBlock.class),
             advise("protocol.fetch.Search", "ask", SilencedSearch.RequestsNothing.class)),
     NO_FALLBACK(
             "the heuristics are followed however long a transaction has waited",
-            advise("protocol.replica.TransactionPool", "isStarved", PlantedAdvice.No.class)),
+            advise("protocol.replica.PendingWork", "isStarved", PlantedAdvice.No.class)),
     BLOCKS_NOT_CREDITED(
             "a validator's blocks do not count for its reputation",
             advise("chain.staking.ValidatorScore", "reputationAfter", PlantedAdvice.FirstArgumentIsZero.class)),
@@ -235,10 +234,10 @@ public enum PlantedBug implements Plantable {
             advise("protocol.replica.StartupGuard", "haveAllAnswered", PlantedAdvice.Yes.class)),
     REPORTED_VOTES_IGNORED(
             "a validator ignores its earlier votes that others send it",
-            leaveOut("protocol.replica.KeyGuard", "adopt", "protocol.replica.ConsensusEffects", "adopt")),
+            leaveOut("protocol.replica.KeyGuard", "adopt", "protocol.replica.JournalKeeper", "adopt")),
     REPORTED_VOTES_NOT_JOURNALED(
             "a validator does not journal its earlier votes that others send it",
-            leaveOut("protocol.replica.ConsensusEffects", "adopt", "protocol.port.SigningJournal", "append")),
+            leaveOut("protocol.replica.JournalKeeper", "adopt", "protocol.port.SigningJournal", "append")),
     SIGNER_TRUSTS_ITS_NODE(
             "a signer signs whatever its node asks for",
             leaveOut("protocol.safety.KeyHistory", "sign", "java.util.Optional", "isPresent")),

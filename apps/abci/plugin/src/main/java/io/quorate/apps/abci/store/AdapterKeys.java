@@ -12,11 +12,11 @@ import org.rocksdb.RocksIterator;
  *
  * <pre>
  *   b height          the block without its transactions and their results
+ *   c                 empty; present once the keys h are complete
  *   e index           the record of an entry
  *   f hash            the key t of a transaction's first failure
  *   h hash            the key b of the block with this hash
  *   i term height     the indexes of the block's transactions that have a term, 4 bytes each
- *   n                 the hash of the block up to which the keys h are complete
  *   o                 1 while a block is open
  *   s hash            the key t of a transaction's first success
  *   t height index    the length of a transaction in 4 bytes, the transaction, and its result
@@ -24,7 +24,7 @@ import org.rocksdb.RocksIterator;
  * </pre>
  */
 final class AdapterKeys {
-    static final byte[] NEWEST_HASHED = {'n'};
+    static final byte[] HASHES_COMPLETE = {'c'};
     static final byte[] BLOCK_OPEN = {'o'};
     static final byte[] FORMAT = {'v'};
 

@@ -12,10 +12,7 @@ import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Finds blocks by their hashes. Release 0.4.0 adds, deletes and replaces blocks without updating this index, so an
- * entry counts only if its block has that hash, and the index is completed whenever the store is opened.
- */
+/** Finds blocks by their hashes. */
 final class BlockHashIndex {
     static final int BLOCKS_PER_WRITE = 1_000;
 
@@ -29,36 +26,30 @@ final class BlockHashIndex {
         byte[] value = key == null ? null : rocks.get(key);
         return value == null
                 ? Optional.empty()
-                : Optional.of(AbciBlock.parseFrom(value))
-                        .filter(block -> block.getAfter().getBlockHash().equals(hash));
+                : Optional.of(AbciBlock.parseFrom(value));
     }
 
-    /** Adds the block after the newest of the index. */
     static void add(WriteBatch batch, AbciBlock block) throws RocksDBException {
         CopyState state = block.getAfter();
         batch.put(AdapterKeys.blockHash(state.getBlockHash()), AdapterKeys.block(state.getHeight()));
-        batch.put(AdapterKeys.NEWEST_HASHED, state.getBlockHash().toByteArray());
     }
 
-    /** Removes the newest block. */
-    static void remove(RocksDB rocks, WriteBatch batch, AbciBlock block) throws RocksDBException {
+    static void remove(WriteBatch batch, AbciBlock block) throws RocksDBException {
         batch.delete(AdapterKeys.blockHash(block.getAfter().getBlockHash()));
-        if (rocks.keyExists(AdapterKeys.block(block.getAfter().getHeight() - 1))) {
-            batch.put(AdapterKeys.NEWEST_HASHED, block.getPreviousBlockHash().toByteArray());
-        } else {
-            batch.delete(AdapterKeys.NEWEST_HASHED);
-        }
     }
 
-    /** Adds the blocks that are missing. If it is interrupted, the next call continues the work. */
-    static void complete(AdapterDatabase database) {
+    /** Builds the index once in a store that lacks it, or may have a stale one. If it is interrupted, the next call begins again. */
+    static void migrate(AdapterDatabase database) {
+        if (database.use(rocks -> rocks.keyExists(AdapterKeys.HASHES_COMPLETE))) {
+            return;
+        }
+        database.write(false, (rocks, batch) -> batch.deleteRange(new byte[] {'h'}, new byte[] {'h' + 1}));
         database.use(rocks -> {
-            byte[] start = AdapterKeys.block(completeUpTo(rocks) + 1);
+            byte[] start = AdapterKeys.block(0);
             try (RocksIterator blocks = rocks.newIterator()) {
                 blocks.seek(start);
-                long first = AdapterKeys.heightAt(blocks, start);
-                if (first >= 0) {
-                    LOG.info("indexing the blocks from height {} on by their hashes", first);
+                if (AdapterKeys.heightAt(blocks, start) >= 0) {
+                    LOG.info("indexing the blocks by their hashes");
                 }
                 while (AdapterKeys.heightAt(blocks, start) >= 0) {
                     database.write(false, (same, batch) -> {
@@ -71,15 +62,6 @@ final class BlockHashIndex {
                 return true;
             }
         });
-    }
-
-    /** A block's hash depends on all earlier blocks, so if that block is still there, none of those was replaced. */
-    private static long completeUpTo(RocksDB rocks) throws RocksDBException, IOException {
-        byte[] newest = rocks.get(AdapterKeys.NEWEST_HASHED);
-        return newest == null
-                ? 0
-                : find(rocks, ByteString.copyFrom(newest))
-                        .map(block -> block.getAfter().getHeight())
-                        .orElse(0L);
+        database.write(true, (rocks, batch) -> batch.put(AdapterKeys.HASHES_COMPLETE, new byte[0]));
     }
 }

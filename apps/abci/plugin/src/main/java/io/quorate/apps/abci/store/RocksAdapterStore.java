@@ -52,7 +52,7 @@ public final class RocksAdapterStore implements AdapterStore, AutoCloseable {
                             + " version that wrote it, or choose another --base-path");
                 }
             });
-            BlockHashIndex.complete(database);
+            BlockHashIndex.migrate(database);
         } catch (StorageException e) {
             database.close();
             throw e;
@@ -226,7 +226,7 @@ public final class RocksAdapterStore implements AdapterStore, AutoCloseable {
         long height = block.getAfter().getHeight();
         database.write(false, (rocks, batch) -> {
             batch.delete(AdapterKeys.block(height));
-            BlockHashIndex.remove(rocks, batch, block);
+            BlockHashIndex.remove(batch, block);
             for (int index = 0; index < block.getTxsCount(); index++) {
                 byte[] key = AdapterKeys.tx(height, index);
                 batch.delete(key);

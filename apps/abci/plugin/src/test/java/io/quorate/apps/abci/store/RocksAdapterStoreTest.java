@@ -90,7 +90,7 @@ class RocksAdapterStoreTest {
         store.truncate(1);
         assertThat(contents()).isEqualTo(before);
         store.truncate(0);
-        assertThat(contents()).as("only the format").hasSize(1);
+        assertThat(contents()).as("only the format, and the mark of the index").hasSize(2);
     }
 
     @Test
@@ -103,11 +103,11 @@ class RocksAdapterStoreTest {
     }
 
     @Test
-    void findsTheBlocksThatThePreviousReleaseWroteBeforeAnUpgradeOrAfterGoingBack() {
+    void findsTheBlocksOfAStoreThatHasNoIndexOrAnIncompleteOne() {
         int many = 2 * BlockHashIndex.BLOCKS_PER_WRITE + 1;
-        putAsThePreviousRelease(IntStream.rangeClosed(1, many).mapToObj(AbciBlocks::block));
+        putWithoutTheIndex(IntStream.rangeClosed(1, many).mapToObj(AbciBlocks::block));
         store.putBlock(block(many + 1));
-        putAsThePreviousRelease(Stream.of(block(many + 2), block(many + 3)));
+        putWithoutTheIndex(Stream.of(block(many + 2), block(many + 3)));
 
         for (int height = 1; height <= many + 3; height++) {
             assertThat(store.blockWithoutTxs(blockHash(height), Long.MAX_VALUE)).contains(block(height));
@@ -115,7 +115,7 @@ class RocksAdapterStoreTest {
     }
 
     @Test
-    void forgetsTheHashOfABlockThatThePreviousReleaseReplaced() {
+    void forgetsTheHashOfABlockThatWasReplacedWithoutTheIndex() {
         IntStream.rangeClosed(1, 3).forEach(height -> store.putBlock(block(height)));
         List<AbciBlock> others = Stream.of(2, 3)
                 .map(height -> block(height).toBuilder()
@@ -124,7 +124,7 @@ class RocksAdapterStoreTest {
                                 .build())
                         .build())
                 .toList();
-        putAsThePreviousRelease(others.stream());
+        putWithoutTheIndex(others.stream());
 
         assertThat(IntStream.of(1, 2, 3, 12, 13)
                         .mapToObj(name -> store.blockWithoutTxs(blockHash(name), 3))
@@ -132,11 +132,12 @@ class RocksAdapterStoreTest {
                 .containsExactly(block(1), others.get(0), others.get(1));
     }
 
-    /** Release 0.4.0 writes only this key for a block without transactions. */
-    private void putAsThePreviousRelease(Stream<AbciBlock> blocks) {
+    /** Leaves the store as an older one, in which a block without transactions may have only this key. */
+    private void putWithoutTheIndex(Stream<AbciBlock> blocks) {
         close();
         try (AdapterDatabase database = AdapterDatabase.open(directory)) {
             database.write(false, (rocks, batch) -> {
+                batch.delete(AdapterKeys.HASHES_COMPLETE);
                 for (AbciBlock block : blocks.toList()) {
                     batch.put(AdapterKeys.block(block.getAfter().getHeight()), block.toByteArray());
                 }

@@ -10,7 +10,7 @@ run(async () => {
   await page.goto(link);
   await page.getByRole('button', { name: 'Log in' }).click();
   await untilSays(page, '#waiting-title', 'Waiting for you');
-  await page.locator('#waiting-requests a').click();
+  await page.locator('#waiting-requests h3 a').click();
   await page.locator('#demonstration-note').waitFor();
   await page.locator('#files').setInputFiles(file);
   await untilSays(page, '#compared', '1 of 1');

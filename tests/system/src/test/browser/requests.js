@@ -13,6 +13,7 @@ const DAY = 86_400_000;
 const POLICY = 'bank/releases';
 const RELEASE = 'payments-2.4.0';
 const MARKUP = '<img src=x onerror="window.hit=1">';
+const PLAIN = String.raw`{"path": "C:\new"} “ok” ❤️ 👩‍💻`;
 const HOSTILE = `${MARKUP} $(touch hit) #?attempt=7%zz/${'W'.repeat(50)}`;
 
 const sha256 = (text) => createHash('sha256').update(text).digest('hex');
@@ -76,7 +77,7 @@ async function openRequests() {
     },
   };
   await openAttempt(idOf(RELEASE), release);
-  await voteElsewhere('ben', idOf(RELEASE), 'REJECT', 'Wait for the load test.');
+  await voteElsewhere('ben', idOf(RELEASE), 'REJECT', `Wait for ${PLAIN}`);
   await relay('ci', { cancel: { attempt: idOf(RELEASE) } });
   await openAttempt(idOf(RELEASE, 2), release);
   await voteElsewhere('bea', idOf(RELEASE, 2), 'APPROVE', 'Rebuilt from the tag; the digests match.');
@@ -90,11 +91,11 @@ async function openRequests() {
 
 async function openHostileRequest() {
   await openAttempt(idOf(HOSTILE), {
-    description: `widget\u200d.tar.gz\\u200d<script>window.hit=1</script>\u05e9\u05dc\u05d5\u05dd${'W'.repeat(900)}\ne${'\u0301'.repeat(200)}${'\n'.repeat(300)}end`,
+    description: `${PLAIN} widget\u200d.tar.gz\\u200d<script>window.hit=1</script>\u05e9\u05dc\u05d5\u05dd${'W'.repeat(900)}\ne${'\u0301'.repeat(200)}${'\n'.repeat(300)}end`,
     link: `https://git.example.org@evil.example/"onclick="window.hit=1${'W'.repeat(400)}`,
     request: { subjects: [{ name: `${MARKUP}\`touch hit\`${'W'.repeat(190)}`, sha256: sha256('') }] },
   });
-  await voteElsewhere('bea', idOf(HOSTILE), 'REJECT', `no\u00ad<img src=x onerror=window.hit=1>${'W'.repeat(210)}`);
+  await voteElsewhere('bea', idOf(HOSTILE), 'REJECT', `${PLAIN} no\u00ad<img src=x onerror=window.hit=1>${'W'.repeat(160)}`);
 }
 
 /** The approver's computer, with a key in the usual place and a folder of downloads. */
@@ -123,7 +124,7 @@ class Computer {
     const earlier = fs.readdirSync(this.downloads).length;
     const file = path.join(this.downloads, earlier === 0 ? 'quorate-statement.txt' : `quorate-statement (${earlier}).txt`);
     await download.saveAs(file);
-    assert.equal(fs.readFileSync(file, 'utf8').replaceAll('\u200d', '\\u200d'), await this.page.locator('#statement').textContent());
+    assert.equal(fs.readFileSync(file, 'utf8').replace('hid\u200d', 'hidU+200D'), await this.page.locator('#statement').textContent());
   }
 
   async runDisplayedLine(shell) {
@@ -174,7 +175,10 @@ run(async () => {
   await page.reload();
   await ballot('bea').filter({ hasText: /approve\d{4}-.* UTCRebuilt from the tag/ }).waitFor();
   await ballot('ann').filter({ hasText: 'missing' }).waitFor();
-  await page.locator('#earlier li', { hasText: /Attempt 1 CANCELLED.*ben: reject "Wait for the load test."/ }).waitFor();
+  await page.locator('#earlier li', { hasText: /Attempt 1 CANCELLED.*ben: reject/ }).waitFor();
+  assert.equal(await page.locator('#earlier blockquote').textContent(), `Wait for ${PLAIN}`);
+  assert.equal(await ballot('ann').getByRole('link').getAttribute('href'), '#member/acme');
+  assert.equal(await page.locator('#request-policy a').getAttribute('href'), '#member/bank');
   assert.equal(await page.locator('#not-pinned').isVisible(), false);
   await untilSays(page, '#subjects', sha256('payments-2.4.0.tar.gz'));
   await untilSays(page, '#request-deadline', 'in 2 days');
@@ -192,8 +196,8 @@ run(async () => {
   await computer.showStatement('Approve', '');
   await page.locator('#files').setInputFiles([file('payments-2.4.0.tar.gz', large), file('notes.txt', 'payments-2.4.0.tar.gz'), file('empty', '')]);
   await untilSays(page, '#compared', '3 files do not match. Subjects matched by your files: 0 of 2.');
-  await untilSays(page, '#file-results', `It differs from "payments-2.4.0.tar.gz". Its digest is ${sha256(large)}.`);
-  await untilSays(page, '#file-results', 'It has the digest of "payments-2.4.0.tar.gz", but another name.');
+  await untilSays(page, '#file-results', `It differs from payments-2.4.0.tar.gz. Its digest is ${sha256(large)}.`);
+  await untilSays(page, '#file-results', 'It has the digest of payments-2.4.0.tar.gz, but another name.');
   await untilSays(page, '#file-results', sha256(''));
   // She can now only reject, and the approval that she had begun is gone.
   await untilSays(page, '#obstacle', 'You cannot approve while a file does not match.');
@@ -280,21 +284,32 @@ run(async () => {
   await openHostileRequest();
   await openApplication(page, '#to-requests');
   await untilSays(page, '#waiting-requests', HOSTILE);
-  await untilSays(page, '#waiting-requests', String.raw`widget\u200d.tar.gz`);
+  await untilSays(page, '#waiting-requests', `${PLAIN} widgetU+200D.tar.gz`);
   await inspect(page, 'list');
   await page.getByRole('link', { name: HOSTILE }).click();
   await untilSays(page, '#request-name', HOSTILE);
-  await untilSays(page, '#request-description', String.raw`widget\u200d.tar.gz\\u200d<script>`);
-  await untilSays(page, '#ballots', String.raw`no\u00ad<img src=x`);
+  await untilSays(page, '#request-description', `${PLAIN} widgetU+200D.tar.gz\\u200d<script>`);
+  await untilSays(page, '#ballots', `${PLAIN} noU+00AD<img src=x`);
   await untilSays(page, '#subjects', MARKUP);
   await untilSays(page, '#request-link', 'not a safe link');
   assert.equal(await page.locator('#request-link a').count(), 0);
-  await computer.showStatement('Reject', 'hid\u200dden');
+  await page.locator('#files').setInputFiles([file(`${PLAIN}\u202e.txt`, '')]);
+  await untilSays(page, '#file-results', `${PLAIN}U+202E.txt`);
+  await untilSays(page, '#file-results code', MARKUP);
+  await page.getByRole('button', { name: 'Copy the description' }).click();
+  await untilSays(page, '#request-description', 'Copied');
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), (await acme('approvals.get', { policy: POLICY, name: HOSTILE })).attempt.description);
+  await page.getByRole('button', { name: 'Show all' }).click();
+  await computer.showStatement('Reject', `${PLAIN} hid\u200dden`);
+  assert.deepEqual(await page.locator('#request mark').allTextContents(), ['U+200D', 'U+202E', 'U+00AD', 'U+200D']);
   await inspect(page, 'hostile');
   assert.equal(await page.locator('#command').textContent(), line);
   await computer.download();
   await computer.send(await computer.runDisplayedLine('sh'));
+  await page.locator('#ballots blockquote').first().selectText();
   await untilSays(page, '#request-status', 'REJECTED');
+  assert.match(await page.locator('#request-description pre').textContent(), /\nend$/);
+  assert.ok((await page.evaluate(() => getSelection().toString())).startsWith(PLAIN));
   await untilSays(page, '#waiting-count', '1 waiting');
   assert.equal(await page.locator('main img, main script').count(), 0);
   assert.equal(await page.evaluate(() => window.hit), undefined);
@@ -342,7 +357,35 @@ run(async () => {
     assert.equal(votes.find(({ signer }) => signer === 'ann').choice, 'REJECT');
   }
 
+  // Back returns to the position, also where the page has added the attempt's number to the address.
+  await page.setViewportSize({ width: 390, height: 300 });
+  for (const [address, next] of [['', '#other-requests li:last-child h3 a'], [`/${POLICY}/request/${RELEASE}`, '#earlier li:last-child a']]) {
+    await page.goto(`${url}#requests${address}`);
+    // The list is that of the last visit until the node has answered.
+    if (address === '') await untilSays(page, '#other-requests', 'IN_EFFECT');
+    await page.evaluate(() => addEventListener('click', () => { window.clickedAt = scrollY; }, { once: true }));
+    await page.locator(next).click();
+    const position = await page.evaluate(() => window.clickedAt);
+    assert.ok(position > 100);
+    await until(page, () => scrollY === 0 && document.querySelector('#request-body').checkVisibility());
+    await page.goBack();
+    await page.locator(next).waitFor();
+    await until(page, (wanted) => Math.abs(scrollY - wanted) < 1, position);
+  }
+  await page.setViewportSize({ width: 1280, height: 900 });
+
+  // The search finds a whole name.
+  for (const [text, where, title] of [[' "internal" ', '#request-name', 'Request internal'], ['remove-art', '#request-name', 'Amendment remove-art'], ['remove', '#find', 'Not found']]) {
+    await page.locator('#search-text').fill(text);
+    await page.keyboard.press('Enter');
+    await untilSays(page, where, title);
+  }
+
   // Addresses that name no request, and one of a policy that is not pinned.
+  for (const address of [POLICY, `${POLICY}/request/%zz`]) {
+    await page.goto(`${url}#requests/${address}`);
+    await page.getByText('There is no page at this address').waitFor();
+  }
   for (const [address, problem] of [[`${POLICY}/request/none`, 'no request "none"'], ['bank/none/request/v1', 'no policy']]) {
     await page.goto(`${url}#requests/${address}`);
     await untilSays(page, '#request-problem', problem);
@@ -353,7 +396,7 @@ run(async () => {
 
   // A subject that matches her file does not hide one of the same name that differs.
   await page.locator('#files').setInputFiles([file('app.bin', 'good')]);
-  await untilSays(page, '#file-results [data-tone="bad"]', 'It differs from "app.bin". It matches only "mirror/app.bin".');
+  await untilSays(page, '#file-results [data-tone="bad"]', 'It differs from app.bin. It matches only mirror/app.bin.');
   await untilSays(page, '#compared', '1 file does not match.');
   await page.getByLabel('Approver').selectOption(fingerprint('ann'));
   assert.equal(await approve.count(), 0);

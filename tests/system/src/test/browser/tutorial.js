@@ -28,7 +28,7 @@ run(async () => {
     await page.goto(new URL(invitation).origin);
     await untilSays(page, '#waiting-requests', 'release-1');
     if (invitation === invitations[0]) await inspect(page, 'first-request');
-    await page.locator('#waiting-requests a').click();
+    await page.locator('#waiting-requests h3 a').click();
     await untilSays(page, '#request-status', 'WAITING');
     await page.locator('#files').setInputFiles('app.bin');
     await untilSays(page, '#compared', '1 of 1');

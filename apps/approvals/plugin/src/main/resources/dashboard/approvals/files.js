@@ -1,8 +1,9 @@
 // Compares the approver's own files with the subjects of a request. The files do not leave the browser.
 
-import { byId, html, mark, setText } from "../dom.js";
-import { bytes, count, escaped, whole } from "../format.js";
+import { byId, code, html, mark, setText } from "../dom.js";
+import { bytes, count, whole } from "../format.js";
 import { addressOf } from "./request.js";
+import { inline } from "../text.js";
 
 const WORKER = "./digest.js";
 const scripts = globalThis.trustedTypes?.createPolicy("worker", {
@@ -72,7 +73,7 @@ export class FileComparison {
         html(
           "li",
           {},
-          html("p", { class: "foreign quiet" }, `${escaped(file.name)} (${bytes(file.size)})`),
+          html("p", { class: "foreign quiet" }, inline(file.name), ` (${bytes(file.size)})`),
           progress,
           result,
         ),
@@ -84,12 +85,12 @@ export class FileComparison {
         });
         if (signal.aborted) return;
         this.#pending--;
-        const { matched, good, text } = compare(file.name, digest, this.#subjects, this.#matched);
+        const { matched, good, sentence } = compare(file.name, digest, this.#subjects, this.#matched);
         for (const { name } of matched) this.#matched.add(name);
         if (good) this.#unmatched.delete(file.name);
         else this.#unmatched.add(file.name);
         progress.remove();
-        setText(result, text);
+        result.append(...sentence);
         mark(result, "tone", good ? "good" : "bad");
         this.#show();
         this.#onChange();
@@ -113,29 +114,34 @@ export class FileComparison {
 }
 
 /**
- * The subjects that a file matches by name and digest, and a sentence that says so. A gate, too, compares both. The browser does
+ * The subjects that a file matches by name and digest, and the parts of a sentence that says so. A gate, too, compares both. The browser does
  * not tell the file's directory, so a subject of that name in any directory is compared, and each that differs is named.
  * A file that matches one of them need not match those that other files have `settled`.
  */
 function compare(fileName, digest, subjects, settled) {
-  if (digest === undefined) return { matched: [], good: false, text: "The browser cannot read this file." };
+  if (digest === undefined) return { matched: [], good: false, sentence: ["The browser cannot read this file."] };
   const named = subjects.filter(({ name }) => name.split("/").pop() === fileName);
   const matched = named.filter(({ sha256 }) => sha256 === digest);
   const differing = named.filter(({ name, sha256 }) => sha256 !== digest && !(matched.length > 0 && settled.has(name)));
   if (differing.length > 0) {
-    const rest = matched.length > 0 ? `It matches only ${namesOf(matched)}.` : `Its digest is ${digest}.`;
-    return { matched, good: false, text: `It differs from ${namesOf(differing)}. ${rest}` };
+    const rest = matched.length > 0 ? ["It matches only ", ...namesOf(matched), "."] : [`Its digest is ${digest}.`];
+    return { matched, good: false, sentence: ["It differs from ", ...namesOf(differing), ". ", ...rest] };
   }
-  if (matched.length > 0) return { matched, good: true, text: `It matches ${namesOf(matched)}.` };
+  if (matched.length > 0) return { matched, good: true, sentence: ["It matches ", ...namesOf(matched), "."] };
   const other = subjects.find(({ sha256 }) => sha256 === digest);
-  const text =
+  const sentence =
     other === undefined
-      ? `No subject has its name or its digest, which is ${digest}.`
-      : `It has the digest of ${namesOf([other])}, but another name. If that is the right name, rename your file.`;
-  return { matched, good: false, text };
+      ? [`No subject has its name or its digest, which is ${digest}.`]
+      : [
+          "It has the digest of ",
+          ...namesOf([other]),
+          ", but another name. If that is the right name, rename your file.",
+        ];
+  return { matched, good: false, sentence };
 }
 
-const namesOf = (subjects) => subjects.map(({ name }) => JSON.stringify(name)).join(", ");
+/** Each name has a frame, so that none can pass for several, or for a part of the sentence. */
+const namesOf = (subjects) => subjects.flatMap(({ name }, index) => [index === 0 ? "" : ", ", code(name)]);
 
 /** The file's SHA-256 digest in hex; undefined if it cannot be read, or the signal has aborted. */
 async function digestOf(file, signal, onProgress) {

@@ -1,9 +1,10 @@
 // One attempt: what is asked, who has voted, and who is missing. Its texts come from other members.
 // The status and its reason are the node's. The page counts no votes, so it cannot disagree with a gate.
 
-import { byId, copyButton, each, html, mark, setText } from "../dom.js";
-import { deadline, escaped, time, whole, words } from "../format.js";
-import { quote } from "../text.js";
+import { byId, copyButton, each, html, link, mark, memberLink, setText } from "../dom.js";
+import { deadline, time, whole, words } from "../format.js";
+import { keyed, patch } from "../patch.js";
+import { inline, quote, valueBox } from "../text.js";
 
 export const LIST = "#requests";
 
@@ -20,6 +21,12 @@ export function addressOf({ policy, amendment, name, attempt }) {
 
 export const titleOf = ({ amendment, name }) => `${amendment ? "Amendment" : "Request"} ${name}`;
 
+/** The name of a policy begins with that of the member which has published it. */
+export function policyName(policy) {
+  const [member] = policy.split("/");
+  return html("span", {}, memberLink(member), policy.slice(member.length));
+}
+
 export function showStatus(element, { status }) {
   setText(element, status);
   mark(element, "tone", TONES[status] ?? "plain");
@@ -34,7 +41,7 @@ export function showRequest({ attempt, earlier, lastRejection, asOf: { timeMilli
   quote(byId("request-name"), titleOf(summary), "");
   showStatus(byId("request-status"), summary);
   setText(byId("request-reason"), summary.reason);
-  setText(byId("request-policy"), `${summary.policy}, version ${whole(attempt.versionNumber)}`);
+  patch(byId("request-policy"), policyName(summary.policy), `, version ${whole(attempt.versionNumber)}`);
   setText(
     byId("request-opened"),
     `${time(summary.openedMillis)} by ${summary.signer}, as attempt ${whole(summary.attempt)}`,
@@ -46,7 +53,7 @@ export function showRequest({ attempt, earlier, lastRejection, asOf: { timeMilli
   );
   byId("request-text").hidden = attempt.description === "" && attempt.link === undefined;
   setText(byId("request-author"), `Written by ${summary.signer}`);
-  setText(byId("request-description"), attempt.description.split("\n").map(escaped).join("\n"));
+  patch(byId("request-description"), attempt.description && valueBox(attempt.description, "the description"));
   showLink(byId("request-link"), attempt.link ?? "");
   showSubjects(attempt.subjects);
   showChanges(attempt.nextVersion);
@@ -60,8 +67,8 @@ function showLink(element, text) {
   element.dataset.shown = text;
   const url = webAddress(text);
   if (url !== undefined) {
-    const link = html("a", { href: url.href, target: "_blank", rel: "noopener noreferrer" }, url.href);
-    element.replaceChildren(link, " ", html("span", { class: "quiet" }, `(opens ${url.host})`));
+    const anchor = html("a", { href: url.href, target: "_blank", rel: "noopener noreferrer" }, url.href);
+    element.replaceChildren(anchor, " ", html("span", { class: "quiet" }, `(opens ${url.host})`));
   } else {
     element.replaceChildren(
       ...(text === "" ? [] : [html("bdi", {}, text), " ", html("span", { class: "quiet" }, "(not a safe link)")]),
@@ -143,8 +150,7 @@ function showVotes({ votes, voters, summary: { missing, status } }) {
       const { signer, key, host, choice, timeMillis, comment, standing, newKey } = line;
       const [voter, vote, when, remark, means, note] = item.children;
       const member = voters.find((one) => (key === undefined ? one.name === signer : one.key === key))?.member;
-      setText(voter, signer);
-      mark(voter, "tag", member === undefined ? "" : `member ${member}`);
+      patch(voter, inline(signer), member === undefined ? "" : html("small", {}, " member ", memberLink(member)));
       setText(vote, words(choice ?? ""));
       // An amendment that is in effect keeps the votes that installed it.
       const kept = status === "IN_EFFECT" && standing === "STOLEN";
@@ -153,7 +159,7 @@ function showVotes({ votes, voters, summary: { missing, status } }) {
       setText(means, host === undefined ? "" : `Signed with a passkey that relies on ${host}.`);
       mark(when, "tone", choice === undefined ? "open" : "plain");
       remark.hidden = comment === undefined;
-      quote(remark, escaped(comment ?? ""), "");
+      quote(remark, comment ?? "", "");
       const fate = kept ? "The key of this vote was reported as stolen." : (VOID[standing] ?? "");
       const origin = newKey
         ? `Signed by the new key ${key}, which this amendment adds. Confirm with ${signer} that it is theirs.`
@@ -178,39 +184,28 @@ function ballotLine() {
 
 function showEarlier(earlier, rejection) {
   byId("earlier").hidden = earlier.length === 0 && rejection === undefined;
-  byId("last-rejection").hidden = rejection === undefined;
-  setText(
-    byId("last-rejection"),
-    rejection === undefined
-      ? ""
-      : `Attempt ${whole(rejection.attempt)} had a rejection by ${rejection.signer}: "${escaped(rejection.comment)}"`,
-  );
-  const make = ({ summary }) =>
-    html(
+  const items = earlier.map(({ summary, objections }) => {
+    const status = html("span");
+    showStatus(status, summary);
+    const item = html(
       "li",
       {},
-      html("p", {}, html("a", { href: addressOf(summary) }, `Attempt ${whole(summary.attempt)}`), " ", html("span")),
-      html("p", { class: "foreign quiet" }),
-      html("div"),
+      html("p", {}, link(addressOf(summary), `Attempt ${whole(summary.attempt)}`), " ", status),
+      html("p", { class: "foreign quiet" }, summary.reason),
+      ...objections.flatMap(({ signer, choice, comment }) => commented(`${signer}: ${words(choice)}`, comment)),
     );
-  each(
-    byId("earlier").querySelector("ul"),
-    earlier,
-    ({ summary }) => addressOf(summary),
-    make,
-    (item, { summary, objections }) => {
-      const [head, reason, remarks] = item.children;
-      showStatus(head.lastElementChild, summary);
-      setText(reason, summary.reason);
-      showLines(
-        remarks,
-        "blockquote",
-        "foreign",
-        objections.map(
-          ({ signer, choice, comment }) =>
-            `${signer}: ${words(choice)}${comment === undefined ? "" : ` "${escaped(comment)}"`}`,
-        ),
-      );
-    },
-  );
+    return keyed(addressOf(summary), item);
+  });
+  // Its attempt may be pruned, so there is no link.
+  if (rejection !== undefined) {
+    const text = `Attempt ${whole(rejection.attempt)} had a rejection by ${rejection.signer}.`;
+    items.push(html("li", { class: "warning" }, ...commented(text, rejection.comment)));
+  }
+  patch(byId("earlier").querySelector("ul"), ...items);
 }
+
+/** A comment stands apart, so that it cannot pass for the page's own words. */
+const commented = (text, comment) => [
+  html("p", { class: "foreign" }, text),
+  comment ? html("blockquote", { class: "foreign" }, inline(comment)) : "",
+];

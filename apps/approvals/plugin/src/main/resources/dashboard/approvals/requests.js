@@ -1,17 +1,20 @@
 // The pages of requests: their addresses, the two lists, and the polling of whichever is shown.
 
 import { demonstrationSigners } from "./demo.js";
-import { byId, each, html, mark, setText } from "../dom.js";
+import { byId, each, html, mark, memberLink, setText } from "../dom.js";
 import { FileComparison } from "./files.js";
-import { deadline, escaped, whole } from "../format.js";
+import { deadline, whole } from "../format.js";
 import { addPages, offer } from "../pages.js";
+import { patch } from "../patch.js";
 import { downloadReceipt } from "./receipt.js";
-import { addressOf, LIST, showRequest, showStatus, titleOf } from "./request.js";
+import { addressOf, LIST, policyName, showRequest, showStatus, titleOf } from "./request.js";
+import { addFinder } from "../search.js";
 import { SigningForm } from "./signing.js";
 import { quote } from "../text.js";
 
 const PAGE = 24;
 const ADDRESS = new RegExp(`^${LIST}/([^/]+/[^/]+)/(request|amendment)/([^?]+)(?:[?]attempt=([0-9]+))?$`);
+const NAME = /^[ -~]{1,128}$/;
 const STALE = { consistency: "stale" };
 
 /**
@@ -21,10 +24,10 @@ const STALE = { consistency: "stale" };
  */
 function route() {
   if (location.hash === "#passkey") return { page: "passkey", link: "to-passkey", title: "Passkey" };
-  if (!`${location.hash}/`.startsWith(`${LIST}/`)) return undefined;
   const list = { page: "requests", link: "to-requests", title: "Requests" };
+  if ([LIST, `${LIST}/`].includes(location.hash)) return list;
   const match = ADDRESS.exec(location.hash);
-  if (match === null) return list;
+  if (match === null) return undefined;
   const [, policy, kind, name, attempt] = match;
   try {
     return {
@@ -38,7 +41,7 @@ function route() {
       },
     };
   } catch {
-    return list;
+    return undefined;
   }
 }
 
@@ -66,13 +69,14 @@ export class Requests {
           refresh();
         });
     }
-    addPages(route);
-    addEventListener("hashchange", () => {
-      // The previous request must not appear under the address of another.
+    addPages(() => {
+      // The previous request must not appear under the address of another, nor be there while the position is restored.
       byId("request-body").hidden = true;
       for (const id of ["request-problem", "receipt-error"]) setText(byId(id), "");
-      refresh();
+      return route();
     });
+    addEventListener("hashchange", refresh);
+    addFinder((name) => this.#named(name));
   }
 
   async refresh() {
@@ -91,8 +95,7 @@ export class Requests {
     const demonstration = await demonstrationSigners(development ? (found?.attempt?.voters ?? []) : []);
     if (turn !== this.#refreshes) return; // the user has moved on, or has voted since
 
-    const asked = person === undefined ? member : "you";
-    const waiting = asked === undefined ? [] : inbox.attempts;
+    const waiting = (person ?? member) === undefined ? [] : inbox.attempts;
     const attention = waiting.length === 0 ? "" : `${whole(waiting.length)}${inbox.complete ? "" : "+"} waiting`;
     setText(byId("waiting-count"), attention);
     // An invited person creates a passkey before there is a policy.
@@ -100,7 +103,7 @@ export class Requests {
     offer("to-requests", isInUse, attention);
     offer("to-passkey", isInUse);
     if (others !== undefined) {
-      showPins(inbox, asked);
+      showPins(inbox, person, member);
       showLists(waiting, this.#pages.waiting, others, inbox.asOf.timeMillis);
     }
     if (found === undefined) return;
@@ -108,7 +111,7 @@ export class Requests {
     byId("request-body").hidden = found.problem !== undefined;
     if (found.problem !== undefined) return;
     // Without a number, the next refresh could replace what she has read with a later attempt, which she would then sign.
-    if (wanted.attempt === undefined) history.replaceState(null, "", addressOf(found.attempt.summary));
+    if (wanted.attempt === undefined) history.replaceState(history.state, "", addressOf(found.attempt.summary));
     byId("not-pinned").hidden = inbox.policies.includes(found.attempt.summary.policy);
     this.#shown = found.attempt;
     showRequest(found, found.last);
@@ -141,6 +144,22 @@ export class Requests {
     return { lines, more: after !== undefined };
   }
 
+  /** The requests and amendments of the pinned policies that have exactly this name. */
+  async #named(name) {
+    if (!NAME.test(name)) return [];
+    const { policies } = await this.#connection.call("approvals.waiting", STALE);
+    const found = [];
+    for (const policy of policies) {
+      for (const amendments of [true, false]) {
+        const params = { policy, amendments, prefix: name, limit: 1, ...STALE };
+        found.push(...(await this.#connection.call("approvals.list", params)).attempts);
+      }
+    }
+    return found
+      .filter((line) => line.name === name)
+      .map((line) => ({ href: addressOf(line), text: `${titleOf(line)}, under the policy ${line.policy}` }));
+  }
+
   /** The attempt with the `last` one of its name and those `related` to it by a renewal, or the `problem` why there is none to show. */
   async #find(wanted) {
     try {
@@ -160,7 +179,7 @@ export class Requests {
   }
 }
 
-function showPins({ policies, unknownPins, complete }, asked) {
+function showPins({ policies, unknownPins, complete }, person, member) {
   byId("no-policy").hidden = policies.length > 0;
   byId("no-pins").hidden = policies.length + unknownPins.length > 0;
   byId("unknown-pins").hidden = unknownPins.length === 0;
@@ -168,11 +187,12 @@ function showPins({ policies, unknownPins, complete }, asked) {
     byId("unknown-pins"),
     `The chain has no policy ${unknownPins.join(" and no policy ")}. Publish it, or correct the node's setting policies.`,
   );
-  byId("waiting-requests").hidden = asked === undefined || policies.length === 0;
+  byId("waiting-requests").hidden = (person ?? member) === undefined || policies.length === 0;
   byId("other-requests").hidden = policies.length === 0;
   byId("incomplete").hidden = complete;
-  setText(byId("waiting-title"), `Waiting for ${asked}`);
-  setText(byId("waiting-requests").querySelector(".empty"), `Nothing waits for ${asked}.`);
+  const whom = () => (person === undefined ? memberLink(member ?? "") : "you");
+  patch(byId("waiting-title"), "Waiting for ", whom());
+  patch(byId("waiting-requests").querySelector(".empty"), "Nothing waits for ", whom(), ".");
 }
 
 function showLists(waiting, pages, others, now) {
@@ -215,14 +235,12 @@ function fillCard(item, line, now) {
   const waits = line.status === "WAITING";
   quote(title.firstElementChild, titleOf(line), "");
   showStatus(status, line);
-  quote(summary, escaped(line.title), "");
-  setText(
+  quote(summary, line.title, "");
+  patch(
     rules,
-    [
-      line.policy,
-      `opened by ${line.signer}`,
-      ...(waits ? [`deadline ${deadline(line.deadlineMillis, now)}`] : []),
-    ].join(" · "),
+    policyName(line.policy),
+    ` · opened by ${line.signer}`,
+    waits ? ` · deadline ${deadline(line.deadlineMillis, now)}` : "",
   );
   setText(asked, waits ? `Missing: ${line.missing.join(", ")}` : "");
 }

@@ -2,9 +2,9 @@
 
 import { callOf, NOUNS, offer } from "./ballots.js";
 import { byId, each, html, setText } from "../dom.js";
-import { escaped } from "../format.js";
 import { hasPasskeys, signWithPasskey } from "./passkey.js";
 import { addressOf } from "./request.js";
+import { lines } from "../text.js";
 
 const PERMISSION_DENIED = -32007;
 const ARMORED = /-----BEGIN SSH SIGNATURE-----[^-]*-----END SSH SIGNATURE-----/g;
@@ -176,12 +176,7 @@ export class SigningForm {
 
   #showStatement({ ballots, total }, statement) {
     const [{ attempt, voter, choice }] = ballots;
-    // Only a comment can have characters outside ASCII.
-    const lines = statement
-      .split("\n")
-      .slice(0, -1)
-      .map((line) => (line.startsWith("comment: ") ? escaped(line) : line));
-    byId("statement").replaceChildren(...lines.map((line) => html("span", {}, `${line}\n`)));
+    byId("statement").replaceChildren(...statement.split(/(?<=\n)/).map((line) => html("span", {}, ...lines(line))));
     const which =
       total === 1 ? "" : ` on attempt ${attempt.summary.attempt} (${total - ballots.length + 1} of ${total})`;
     setText(byId("statement-title"), `Read and download your ${NOUNS[choice]}${which}`);

@@ -157,7 +157,10 @@ public final class ConsensusAnswers {
             @Doc("the view of that block's parent") Optional<View> parentView,
 
             @Doc("the validator's signature; absent if the proof has a whole certificate of this vote")
-            Optional<Signature> signature) {}
+            Optional<Signature> signature,
+
+            @Doc("that block's height, if it is final and this node stores it")
+            Optional<Height> height) {}
 
     public record Penalty(
             @Doc("the account that lost stake") PublicKey account,

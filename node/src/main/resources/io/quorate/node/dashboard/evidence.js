@@ -1,9 +1,11 @@
 // Slashings: their summary on the node's page, and the page that explains each with the votes that prove it.
 
 import { blockLink, transactionLink } from "./blocks.js";
-import { byId, code, facts, html, mark, memberLinks, note, section, setText, showLines } from "./dom.js";
-import { clip, instant, label, whole } from "./format.js";
+import { byId, code, facts, html, link, mark, memberLinks, note, section, setText, showLines } from "./dom.js";
+import { clip, instant, label, misbehaviour, whole } from "./format.js";
 import { addBuiltPages } from "./pages.js";
+import { keyed } from "./patch.js";
+import { valueBox } from "./text.js";
 import { accused, recentFaults } from "./verdict.js";
 
 /** The node reads a block for each penalty that it explains. */
@@ -15,13 +17,18 @@ const VOTES = {
   nullify: "Vote to give up the view (nullify)",
 };
 
-let latest = "";
+/** The pending evidence in an answer of consensus.evidence, without what the node still holds for a moment after its penalty. */
+export function unpunished({ pending, penalties }) {
+  const isPunished = ({ reason, epoch }, { name }) =>
+    penalties.some((one) => one.reason === reason && one.epoch === epoch && one.name === name);
+  return pending.filter((fault) => !fault.validators.every((validator) => isPunished(fault, validator)));
+}
 
 /** Shows an answer of consensus.evidence at the top of the node's page. */
 export function showSlashings(faults, now) {
-  const { pending, penalties, penaltyCount } = faults;
-  latest = JSON.stringify([penaltyCount, pending.map(({ proof }) => proof)]);
-  const lines = recentFaults(faults, now);
+  const { penalties, penaltyCount } = faults;
+  const pending = unpunished(faults);
+  const lines = recentFaults({ pending, penalties }, now);
   showLines(byId("slashed"), lines.length > MAX_LINES ? [...lines.slice(0, MAX_LINES), "There are more."] : lines);
   setText(byId("slashings"), whole(penaltyCount));
   mark(byId("slashings"), "level", lines.length > 0 ? "bad" : "good");
@@ -29,28 +36,28 @@ export function showSlashings(faults, now) {
   setText(byId("slashings-note"), pending.length > 0 ? `${whole(pending.length)} pending` : last);
 }
 
+/** `to` is the newest slashing of a page. They are counted from the oldest, so that a new one moves no others. */
 function route() {
-  const found = /^#evidence(?:\?skip=(\d{1,9}))?$/.exec(location.hash);
+  const found = /^#evidence(?:\?to=([1-9]\d{0,8}))?$/.exec(location.hash);
   return found === null
     ? undefined
-    : { page: "evidence", link: "to-evidence", title: "Evidence", skip: Number(found[1] ?? 0) };
+    : { page: "evidence", link: "to-evidence", title: "Evidence", to: found[1] && Number(found[1]) };
 }
 
 /** Adds the page. Returns a function that refreshes it. */
 export function addEvidencePage(connection, onError) {
-  let known = { key: "", faults: undefined };
-  const build = async ({ skip }) => {
-    const key = `${skip} ${latest}`;
-    if (key !== known.key) {
-      known = { key, faults: await connection.call("consensus.evidence", { offset: skip, limit: PAGE, proofs: true }) };
-    }
-    return { sections: sectionsOf(known.faults, skip), complete: false };
+  const ask = (params) => connection.call("consensus.evidence", params);
+  const build = async ({ to }) => {
+    const offset = to === undefined ? 0 : Math.max(0, (await ask({ limit: 0 })).penaltyCount - to);
+    return { sections: sectionsOf(await ask({ offset, limit: PAGE, proofs: true }), offset), complete: false };
   };
   return addBuiltPages(route, build, onError);
 }
 
-function sectionsOf({ pending, penalties, penaltyCount }, skip) {
-  if (pending.length + penaltyCount === 0) {
+function sectionsOf(faults, offset) {
+  const { penalties, penaltyCount } = faults;
+  const shown = [...(offset === 0 ? unpunished(faults) : []), ...penalties];
+  if (shown.length === 0) {
     return [
       section(
         "Evidence",
@@ -58,71 +65,88 @@ function sectionsOf({ pending, penalties, penaltyCount }, skip) {
       ),
     ];
   }
-  const page = (offset, text) => html("a", { href: `#evidence?skip=${offset}` }, text);
-  const end = note(
-    "This page trusts its node, and checks no signature. ",
-    code("quorate forensics"),
-    " checks the evidence against the genesis. ",
-    skip > 0 ? page(Math.max(0, skip - PAGE), "Newer slashings") : "",
-    " ",
-    skip + penalties.length < penaltyCount ? page(skip + PAGE, "Older slashings") : "",
+  const pagerAt = (place) => (penaltyCount > PAGE ? [keyed(place, pager(penaltyCount - offset, penaltyCount))] : []);
+  return [
+    ...pagerAt("top"),
+    ...shown.map(faultSection),
+    ...pagerAt("bottom"),
+    note(
+      "This page trusts its node, and checks no signature. ",
+      code("quorate forensics"),
+      " checks the evidence against the genesis.",
+    ),
+  ];
+}
+
+function pager(to, count) {
+  return html(
+    "div",
+    { class: "pager" },
+    note(`Slashings ${whole(Math.max(1, to - PAGE + 1))} to ${whole(to)} of ${whole(count)}, newest first`),
+    to < count ? link(to + PAGE < count ? `#evidence?to=${to + PAGE}` : "#evidence", "Newer") : "",
+    to > PAGE ? link(`#evidence?to=${to - PAGE}`, "Older") : "",
   );
-  return [...(skip === 0 ? pending : []).map(faultSection), ...penalties.map(faultSection), end];
 }
 
 function faultSection(fault) {
-  const { reason, epoch, view, height, timeMillis, txId, penalty, stakeLeft, publicKey, votes } = fault;
+  const { reason, epoch, view, height, penalty, stakeLeft, publicKey, votes } = fault;
   const isRecorded = height !== undefined;
+  const names = memberLinks(fault.validators?.map(label) ?? [accused(fault)]);
+  const title = isRecorded
+    ? [...names, ` was slashed for ${misbehaviour(reason)}`]
+    : ["Pending evidence against ", ...names, ` proves ${misbehaviour(reason)}`];
   const part = section(
-    isRecorded ? `${accused(fault)} was slashed for ${reason}` : `${reason} by ${accused(fault)} is proven`,
+    html("span", {}, ...title),
     html("p", {}, explanation(fault)),
-    html("ul", { class: "cards" }, ...(votes ?? []).map((vote) => voteCard(fault, vote))),
+    html("ul", { class: "cards" }, ...(votes ?? []).map(voteCard)),
     facts({
-      Validator: html("span", {}, ...memberLinks(fault.validators?.map(label) ?? [accused(fault)])),
       Fault: `in epoch ${whole(epoch)}, view ${whole(view)}`,
-      Penalty: isRecorded ? `${whole(penalty)} of its stake, which leaves ${whole(stakeLeft)}` : undefined,
-      Recorded: isRecorded
-        ? html(
-            "span",
-            {},
-            "in ",
-            blockLink(height, `block ${whole(height)}`),
-            " by transaction ",
-            transactionLink(txId),
-            `, at ${instant(timeMillis)}`,
-          )
-        : "not on the chain yet",
-      Key: publicKey && code(publicKey),
+      Penalty: isRecorded
+        ? `${whole(penalty)} of its stake of ${whole(penalty + stakeLeft)}, which leaves ${whole(stakeLeft)}`
+        : "none so far, because the evidence is not on the chain yet",
+      Recorded: isRecorded ? record(fault) : undefined,
+      "Consensus key": publicKey && valueBox(publicKey, "the consensus key"),
     }),
   );
   part.className = "fault";
-  return part;
+  // A validator is punished once for each kind of fault in an epoch.
+  return keyed(`${accused(fault)} ${reason} ${epoch}`, part);
 }
 
-function explanation({ votes, proof }) {
+function record({ height, txId, timeMillis, votes }) {
+  const block = `block ${whole(height)}`;
+  const [where, how] = votes === undefined ? [block, code(txId)] : [blockLink(height, block), transactionLink(txId)];
+  return html("span", {}, "in ", where, " by transaction ", how, `, at ${instant(timeMillis)}`);
+}
+
+function explanation({ votes, proof, validators = [] }) {
   if (votes === undefined)
     return "This node does not have the block with the evidence. An archive node shows the votes.";
-  if (votes.length === 1) return `As leader, it signed this vote for an invalid proposal: ${proof}.`;
   const [first, second] = votes;
-  const who = first.signature === undefined ? "Each of them signed the certificates of both" : "It signed both";
+  if (second === undefined)
+    return `It proposed a block and voted for it, although ${proof.replace(`block ${first.blockId}`, "that block")}.`;
+  const who = validators.length > 1 ? "Each of them" : "It";
+  const others = first.signature === undefined ? ", and each has the certificate of a quorum" : "";
   const rule =
     first.kind !== second.kind
       ? "never votes both to finalize a view and to give it up"
       : `votes to ${first.kind} only one proposal in a view`;
-  return `${who} of these votes. An honest validator ${rule}.`;
+  return `${who} signed both of these votes in one view${others}. An honest validator ${rule}.`;
 }
 
-function voteCard({ epoch, view }, { kind, blockId, parentView, signature }) {
+function voteCard({ kind, blockId, height, parentView, signature }) {
+  const fate =
+    height === undefined
+      ? note("This node has no final block with this id.")
+      : note("It became final as ", blockLink(height, `block ${whole(height)}`), ".");
   return html(
     "li",
     {},
     html("h3", {}, VOTES[kind]),
     facts({
-      View: `${whole(view)} of epoch ${whole(epoch)}`,
-      Block: blockId && html("a", { href: `#find/${blockId}` }, code(blockId)),
+      Block: blockId && html("div", {}, code(blockId), fate),
       "Parent view": parentView === undefined ? undefined : whole(parentView),
-      // A post-quantum signature has thousands of digits.
-      Signature: signature && code(clip(signature, 128)),
+      Signature: signature && valueBox(signature, "the signature"),
     }),
   );
 }

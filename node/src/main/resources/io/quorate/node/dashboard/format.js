@@ -95,25 +95,7 @@ export function label(validator) {
   return validator.name ?? `#${validator.index}`;
 }
 
-// The characters that the class Quoted escapes: controls, invisible ones, unusual spaces, and what looks like a quote.
-// A combining mark at the start would be drawn over what comes before the text.
-const ESCAPED = new RegExp(
-  String.raw`^\p{M}|(?! )[\p{C}\p{Z}"\\` +
-    String.raw`\u02ba\u02dd\u02ee\u02f6\u05f4\u1cd3\u201c-\u201f\u2033\u2036\u275d\u275e\u3003\u301d-\u301f\uff02` +
-    String.raw`\u034f\u115f\u1160\u17b4\u17b5\u2800\u3164\uffa0\ufe00-\ufe0f\u180b-\u180f\u{e0100}-\u{e01ef}]`,
-  "gu",
-);
-const SHORT_ESCAPES = { '"': '\\"', "\\": "\\\\", "\n": "\\n", "\r": "\\r", "\t": "\\t" };
+const MISBEHAVIOURS = { Equivocation: "equivocation", InvalidProposal: "an invalid proposal", Collusion: "collusion" };
 
-/** One line of untrusted text as the command line shows it between its quotes, so that no character is invisible. */
-export function escaped(line) {
-  return line.replace(
-    ESCAPED,
-    (character) =>
-      SHORT_ESCAPES[character] ??
-      character
-        .split("")
-        .map((unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`)
-        .join(""),
-  );
-}
+/** The kind of a validator's fault, as words within a sentence. */
+export const misbehaviour = (reason) => MISBEHAVIOURS[reason] ?? reason;

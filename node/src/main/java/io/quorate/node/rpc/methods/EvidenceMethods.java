@@ -18,6 +18,7 @@ import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
@@ -80,7 +81,7 @@ final class EvidenceMethods {
                 slash.transaction(),
                 evidence.map(found -> Bytes.of(StoredForms.encode(found))),
                 evidence.map(EvidenceMethods::proof),
-                evidence.map(EvidenceMethods::votes));
+                evidence.map(this::votes));
     }
 
     private Pending pending(ReplicaSnapshot now, Evidence evidence, boolean proofs) {
@@ -94,7 +95,7 @@ final class EvidenceMethods {
                 proofs ? Optional.of(votes(evidence)) : Optional.empty());
     }
 
-    private static List<SignedVote> votes(Evidence evidence) {
+    private List<SignedVote> votes(Evidence evidence) {
         if (evidence instanceof Evidence.ConflictingCertificates both) {
             return List.of(
                     signed(both.first().subject(), Optional.empty()),
@@ -105,10 +106,14 @@ final class EvidenceMethods {
                 .toList();
     }
 
-    private static SignedVote signed(VoteSubject subject, Optional<Signature> signature) {
+    private SignedVote signed(VoteSubject subject, Optional<Signature> signature) {
         Optional<VoteSubject> ofBlock = Optional.of(subject).filter(any -> subject.kind() != VoteKind.NULLIFY);
         return new SignedVote(
-                subject.kind(), ofBlock.map(VoteSubject::block), ofBlock.map(VoteSubject::parentView), signature);
+                subject.kind(),
+                ofBlock.map(VoteSubject::block),
+                ofBlock.map(VoteSubject::parentView),
+                signature,
+                ofBlock.flatMap(vote -> node.blocks().heightOf(vote.block())));
     }
 
     /** Looks the accused up in the validator set of the fault's epoch, which may differ from the current one. */
@@ -131,8 +136,11 @@ final class EvidenceMethods {
             return "certificates of " + certificates.first().subject() + " and "
                     + certificates.second().subject();
         }
-        return evidence instanceof Evidence.InvalidTransaction invalid
-                ? invalid.transaction() + " in block " + invalid.header().id() + " has an invalid signature"
-                : "the header of block " + evidence.votes().get(0).subject().block() + " exceeds the limits";
+        if (evidence instanceof Evidence.InvalidTransaction invalid) {
+            return invalid.transaction() + " in block " + invalid.header().id() + " has an invalid signature";
+        }
+        BlockHeader header = ((Evidence.InvalidHeader) evidence).header();
+        return "the header of block " + header.id() + " exceeds the limits (transactions: " + header.transactionCount()
+                + ", operations: " + header.operationCount() + ", bytes: " + header.bodySize() + ")";
     }
 }

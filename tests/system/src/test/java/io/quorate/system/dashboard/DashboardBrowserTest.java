@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.application.Applications;
 import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.api.json.Json;
-import io.quorate.api.text.Quoted;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.cli.CommandResult;
@@ -35,7 +34,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -200,19 +198,6 @@ class DashboardBrowserTest {
         }
     }
 
-    /** Each character first in a line and within it, except those that a browser may know and Java does not. */
-    @Test
-    void thePageEscapesTheSameCharactersAsTheCommandLine(@TempDir Path directory) throws Exception {
-        Files.write(
-                directory.resolve("quoted.txt"),
-                IntStream.rangeClosed(0, Character.MAX_CODE_POINT)
-                        .filter(character -> Character.isDefined(character) || character == 0xffff)
-                        .mapToObj(Character::toString)
-                        .map(character -> Quoted.whole(character + "x" + character))
-                        .toList());
-        BrowserScript.runWithoutBrowser(directory, "escapes.test.mjs", List.of("format.js"));
-    }
-
     @Test
     void theHistoryIsLimitedAndFormattedCorrectly(@TempDir Path directory) throws Exception {
         BrowserScript.runWithoutBrowser(directory, "history.test.mjs", List.of("history.js", "format.js"));
@@ -221,7 +206,9 @@ class DashboardBrowserTest {
     @Test
     void thePageSaysOnlyWhatTheNodeKnows(@TempDir Path directory) throws Exception {
         BrowserScript.runWithoutBrowser(
-                directory, "verdict.test.mjs", List.of("verdict.js", "participation.js", "dom.js", "patch.js", "format.js"));
+                directory,
+                "verdict.test.mjs",
+                List.of("verdict.js", "participation.js", "dom.js", "patch.js", "format.js"));
     }
 
     @Test

@@ -34,16 +34,18 @@ async function checkPending(page) {
   await signature.getByText('Copied').waitFor();
   assert.match(await page.evaluate(() => navigator.clipboard.readText()), /^[0-9a-f]{128}$/);
 
-  // The node holds the evidence for a moment after the chain has punished it.
-  await page.evaluate(() => new MutationObserver(() => {
-    for (const { textContent } of document.querySelectorAll('#slashed, #evidence')) {
-      if (textContent.includes('was slashed') && textContent.includes('not on the chain yet')) window.contradiction = textContent;
-    }
-  }).observe(document.body, { subtree: true, childList: true, characterData: true }));
+  const answer = () => page.evaluate(async () => (await import('./dashboard/main.js')).connection.call('consensus.evidence'));
+  const { pending } = await answer();
   await ask('let the chain go on');
   await untilSays(page, '#evidence', 'carol was slashed for equivocation');
   await untilSays(page, '#slashings-note', 'latest: carol');
-  assert.equal(await page.evaluate(() => window.contradiction), undefined);
+
+  // Until its next tick, the node reports the evidence beside its penalty. That is too short to wait for.
+  const lines = await page.evaluate(async (faults) => {
+    (await import('./dashboard/evidence.js')).showSlashings(faults, Date.now());
+    return Array.from(document.querySelectorAll('#slashed li'), ({ textContent }) => textContent);
+  }, { ...await answer(), pending });
+  assert.match(lines.join('\n'), /^carol was slashed.*$/);
 }
 
 async function checkKinds(page) {

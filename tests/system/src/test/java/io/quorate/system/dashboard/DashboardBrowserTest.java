@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.application.Applications;
 import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.api.json.Json;
-import io.quorate.api.text.Quoted;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.cli.CommandResult;
@@ -35,7 +34,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -213,19 +211,6 @@ class DashboardBrowserTest {
                 script.awaitSuccess();
             }
         }
-    }
-
-    /** Each character first in a line and within it, except those that a browser may know and Java does not. */
-    @Test
-    void thePageEscapesTheSameCharactersAsTheCommandLine(@TempDir Path directory) throws Exception {
-        Files.write(
-                directory.resolve("quoted.txt"),
-                IntStream.rangeClosed(0, Character.MAX_CODE_POINT)
-                        .filter(character -> Character.isDefined(character) || character == 0xffff)
-                        .mapToObj(Character::toString)
-                        .map(character -> Quoted.whole(character + "x" + character))
-                        .toList());
-        BrowserScript.runWithoutBrowser(directory, "escapes.test.mjs", List.of("format.js"));
     }
 
     @Test

@@ -264,7 +264,7 @@ run(async () => {
   await ask('stop all others');
   await checkEvidence(page);
   await page.locator('#to-node').click();
-  await untilSays(page, '#verdict', 'No quorum: too little voting power is present');
+  await untilSays(page, '#verdict', 'No quorum is in reach of this node');
   await untilSays(page, '#findings', 'bob, charlie');
   await untilSays(page, '#link', 'no recent block');
   assert.equal(await page.locator('#health').getAttribute('data-level'), 'bad');

@@ -367,7 +367,7 @@ run(async () => {
   await ask('execute one proposal and open another');
   await untilSays(page, '#waiting-proposals', '1 proposal waits for acme');
   await untilSays(page, '#pending', 'the voting power of bank changes');
-  assert.match(await page.locator('#pending li').first().innerText(), /^From epoch \d+, at .* UTC \(in \d+ min\): block-interval changes from 10 s to 1 s\.$/);
+  assert.match(await page.locator('#pending li').first().innerText(), /^From epoch \d+, at .* UTC \(in \d+ min\): block-interval changes from 10s to 1s\.$/);
   await inspect(page, 'pending');
 
   // A browser itself complains of what is refused.

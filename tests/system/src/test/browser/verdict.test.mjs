@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { describeView, outlines, tally } from './participation.js';
-import { connectionOf, pendingChanges, recentFaults, summarizeHealth, summarizeRound, summarizeUplink } from './verdict.js';
+import { connectionOf, recentFaults, summarizeHealth, summarizeRound, summarizeUplink, takesEffect } from './verdict.js';
 
 test('the banner has the headline of the node, and the colour of its most important finding', () => {
   const banner = (...levels) => summarizeHealth({ summary: 'Said by the node', findings: levels.map((level) => ({ level })) });
@@ -63,29 +63,16 @@ test('the top of the page names the proven faults, and the slashings of the last
   const fault = { reason: 'Equivocation', epoch: 2, view: 7 };
   const penalty = (name, timeMillis) => ({ ...fault, name, timeMillis, penalty: 5, stakeLeft: 95 });
   const faults = { pending: [{ ...fault, validators: [{ index: 1 }] }], penalties: [penalty('dave', 86_400_000), penalty('eve', 0)] };
-  assert.deepEqual(recentFaults(faults, 86_520_000), [
+  globalThis.document = { createElement: (tag) => ({ setAttribute() {}, append(text) { this.toString = () => (tag === 'a' ? `[${text}]` : text); } }) };
+  assert.deepEqual(recentFaults(faults, 86_520_000).map((line) => line.join('')), [
     'Equivocation by #1 in epoch 2, view 7 is proven, but not on the chain yet.',
-    'dave was slashed 2 min ago for Equivocation in epoch 2, view 7, and lost 5 of its stake of 100.',
+    '[dave] was slashed 2 min ago for Equivocation in epoch 2, view 7, and lost 5 of its stake of 100.',
   ]);
 });
 
-test('pending changes of parameters, settings and validators say when they take effect', () => {
-  const current = { deltaMillis: 250, maxBlockBytes: 1000, modules: [{ name: 'kv', settings: { keys: 1 } }, { name: 'log' }] };
-  const next = { ...current, deltaMillis: 2000, modules: [{ name: 'kv', settings: { keys: 2 } }, { name: 'log' }] };
-  const set = {
-    epoch: 4,
-    endMillis: 600_000,
-    validators: [{ name: 'alice', status: 'active' }, { name: 'bob', status: 'active', changesIn: 5 }, { name: 'carol', status: 'leaving', changesIn: 5 }],
-    others: [{ name: 'dave', status: 'joining', changesIn: 7 }],
-  };
-  const soon = 'From epoch 5, at 1970-01-01 00:10 UTC (in 10 min)';
-  assert.deepEqual(pendingChanges({ current, next }, set, 0), [
-    `${soon}: delta changes from 250 ms to 2 s.`,
-    `${soon}: the settings of the module kv change.`,
-    `${soon}: the voting power of bob changes.`,
-    `${soon}: carol leaves the validator set.`,
-    'From epoch 7: dave enters the validator set.',
-  ]);
-  assert.match(pendingChanges({ current }, set, 700_000)[0], /\(due now\): the voting power of bob/);
-  assert.deepEqual(pendingChanges({ current }, { ...set, validators: [], others: [] }, 0), []);
+test('a pending change says when it takes effect', () => {
+  const set = { epoch: 4, endMillis: 600_000 };
+  assert.deepEqual([5, 7, undefined].map((epoch) => takesEffect(epoch, set, 0)),
+    ['From epoch 5, at 1970-01-01 00:10 UTC (in 10 min)', 'From epoch 7', 'From a later epoch']);
+  assert.match(takesEffect(5, set, 700_000), /\(due now\)$/);
 });

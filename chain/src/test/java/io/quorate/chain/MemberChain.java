@@ -320,7 +320,7 @@ public class MemberChain {
     }
 
     /** Lets the validators admit members with this stake each, by one proposal in one block. */
-    MemberChain admitting(long stake, String... names) {
+    public MemberChain admitting(long stake, String... names) {
         Proposal.Builder proposal = propose().toBuilder();
         Stream.of(names)
                 .forEach(name -> proposal.addActionsBuilder()
@@ -520,7 +520,7 @@ public class MemberChain {
     }
 
     /** Executes a member's transaction that must succeed, and returns the encoded result of its last operation. */
-    byte[] succeed(String member, Operation... operations) {
+    public byte[] succeed(String member, Operation... operations) {
         return lastResult(apply(member, operations));
     }
 

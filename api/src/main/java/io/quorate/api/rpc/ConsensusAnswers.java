@@ -84,7 +84,27 @@ public final class ConsensusAnswers {
             List<OtherAccount> others,
 
             @Doc("the views that participation describes, oldest first, if requested")
-            Optional<List<ViewRange>> views) {}
+            Optional<List<ViewRange>> views,
+
+            @Doc("what is decided, but waits for the end of an epoch, earliest first; omitted by nodes before 0.7.0")
+            Optional<List<PendingChange>> pending,
+
+            @Doc("the faults that the set tolerates while all but its jailed validators run;"
+                    + " omitted by nodes before 0.7.0")
+            Optional<ToleratedFaults> tolerated) {}
+
+    public record PendingChange(
+            @Doc("the first epoch with the change, given the current queue; omitted if that is not in sight")
+            Optional<Epoch> epoch,
+
+            @Doc("the member whose validator changes") Optional<String> member,
+            @Doc("human-readable description of the change") String text) {}
+
+    public record ToleratedFaults(
+            @Doc("how many validators may stop, whichever they are")
+            int crashes,
+
+            @Doc("how many may be Byzantine") int byzantine) {}
 
     public record ViewRange(
             @Doc("their epoch") Epoch epoch,
@@ -351,7 +371,8 @@ public final class ConsensusAnswers {
 
             @Doc("critical, warning or info") String level,
             @Doc("what the node has found") String text,
-            @Doc("what to do, if anything") Optional<String> remedy) {}
+            @Doc("what to do, if anything") Optional<String> remedy,
+            @Doc("the members that it is about, if any") Optional<List<String>> members) {}
 
     public record MemberFault(
             @Doc("what the chain says") String problem,

@@ -53,7 +53,10 @@ public final class GovernanceAnswers {
             @Doc("an encoded quorate.governance.Proposal. Compute the id from it before signing")
             Bytes content,
 
-            @Doc(AsOf.DOC) AsOf asOf) {}
+            @Doc(AsOf.DOC) AsOf asOf,
+
+            @Doc("the content in words: each numbered action, followed by its details; omitted by nodes before 0.7.0")
+            Optional<List<String>> lines) {}
 
     /** Which of the members with voting power have agreed to something. */
     public record Tally(

@@ -68,7 +68,10 @@ public final class MemberAnswers {
             List<KeyLine> keys,
 
             @Doc("the number of its active keys") int keyCount,
-            @Doc(AsOf.DOC) AsOf asOf) {}
+            @Doc(AsOf.DOC) AsOf asOf,
+
+            @Doc("the status of its validator and the reason for it, as words that follow its name")
+            Optional<String> standing) {}
 
     public record KeyLine(
             @Doc("the key's address") PublicKey key,

@@ -7,8 +7,10 @@ import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Staking;
+import io.quorate.protocol.types.ValidatorSet;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -51,9 +53,28 @@ public final class ActivationForecast {
         return Collections.unmodifiableSortedMap(begins);
     }
 
-    private static void end(Overlay future, Epoch epoch) {
+    /**
+     * The validator set of the current epoch, and those of the following ones for as long as the queue changes them. It
+     * has the next epoch's in any case, since jailings and new keys do not wait in the queue.
+     */
+    public static SortedMap<Epoch, ValidatorSet> sets(ReadableState state) {
+        Overlay future = new Overlay(state);
+        Epoch epoch = PastSets.of(state).current();
+        Epoch last = of(state).values().stream().max(Comparator.naturalOrder()).orElse(epoch.next());
+        TreeMap<Epoch, ValidatorSet> sets = new TreeMap<>();
+        sets.put(epoch, lastBlock(future, epoch).validators());
+        for (; last.isAfter(epoch); epoch = epoch.next()) {
+            sets.put(epoch.next(), end(future, epoch));
+        }
+        return Collections.unmodifiableSortedMap(sets);
+    }
+
+    private static ValidatorSet end(Overlay future, Epoch epoch) {
+        return new EpochEnd(future, lastBlock(future, epoch), Staking.DEFAULT, new ArrayList<>()).run();
+    }
+
+    private static BlockContext lastBlock(Overlay future, Epoch epoch) {
         // Neither the time nor the weights of leaders matter for the queue.
-        BlockContext last = PastSets.trialBlock(future, epoch, new BlockTime(0), true);
-        new EpochEnd(future, last, Staking.DEFAULT, new ArrayList<>()).run();
+        return PastSets.trialBlock(future, epoch, new BlockTime(0), true);
     }
 }

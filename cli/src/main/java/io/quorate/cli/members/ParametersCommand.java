@@ -1,12 +1,14 @@
 package io.quorate.cli.members;
 
+import io.quorate.api.governance.ParameterText;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
 import io.quorate.api.rpc.GovernanceAnswers.ModuleLine;
 import io.quorate.api.rpc.GovernanceAnswers.ParameterSet;
+import io.quorate.chain.proto.GovernanceProto.Parameters;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.ConsistencyOptions;
-import io.quorate.cli.rpc.PendingChanges;
+import io.quorate.cli.rpc.PendingText;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
@@ -38,7 +40,7 @@ final class ParametersCommand extends ClientCommand<ChainParameters> {
         ChainParameters answer = consistency.forRead(client).call("chain.parameters", ChainParameters.class);
         ConsistencyOptions.warnIfStale(answer.asOf(), terminal);
         if (answer.next().isPresent()) {
-            nextEpoch = PendingChanges.nextEpoch(new GovernanceClient(client).validators(), Instant.now());
+            nextEpoch = PendingText.nextEpoch(new GovernanceClient(client).validators(), Instant.now());
         }
         return answer;
     }
@@ -54,7 +56,7 @@ final class ParametersCommand extends ClientCommand<ChainParameters> {
     }
 
     private static Map<String, String> values(ParameterSet set) {
-        Map<String, String> values = new LinkedHashMap<>(PendingChanges.parameters(set));
+        Map<String, String> values = new LinkedHashMap<>(parameters(set));
         for (ModuleLine module : set.modules()) {
             values.put(
                     "module " + module.name(),
@@ -63,5 +65,21 @@ final class ParametersCommand extends ClientCommand<ChainParameters> {
             module.settings().ifPresent(json -> values.put("settings of " + module.name(), Json.printable(json)));
         }
         return values;
+    }
+
+    /** The values of the parameters, by the names that {@code proposal new --set} takes. */
+    private static Map<String, String> parameters(ParameterSet set) {
+        return ParameterText.of(Parameters.newBuilder()
+                .setDeltaMillis(set.deltaMillis())
+                .setBlockIntervalMillis(set.blockIntervalMillis())
+                .setEpochDurationMillis(set.epochDurationMillis())
+                .setMaxBlockBytes(set.maxBlockBytes())
+                .setMaxBlockTransactions(set.maxBlockTransactions())
+                .setMaxBlockOperations(set.maxBlockOperations())
+                .setEquivocationPenalty(set.equivocationPenalty())
+                .setInvalidProposalPenalty(set.invalidProposalPenalty())
+                .setStorageBudgetBytes(set.storageBudgetBytes())
+                .setStorageBudgetPeriodMillis(set.storageBudgetPeriodMillis())
+                .build());
     }
 }

@@ -7,7 +7,7 @@ import io.quorate.api.rpc.MemberAnswers.Executed;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.cli.rpc.ClientOptions;
-import io.quorate.cli.rpc.PendingChanges;
+import io.quorate.cli.rpc.PendingText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -15,7 +15,6 @@ import io.quorate.node.errors.OperatorException;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 
 /** Submits a signed request, and shows what became of it. */
 record RequestSubmission(GovernanceClient client, ClientOptions output, Terminal terminal) {
@@ -58,7 +57,7 @@ record RequestSubmission(GovernanceClient client, ClientOptions output, Terminal
             proposal.lines().forEach(terminal::show);
             terminal.show("the approval of " + done.member() + " is final in block " + done.height());
             if (proposal.state().status().equals(ProposalLine.EXECUTED)) {
-                PendingChanges.lines(Optional.of(client.parameters()), client.validators(), Instant.now())
+                PendingText.lines(client.validators(), Instant.now())
                         .forEach(line -> terminal.show("pending:  " + line));
             }
             if (proposal.state().approvals().isPresent()) {

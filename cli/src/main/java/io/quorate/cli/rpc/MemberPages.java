@@ -26,7 +26,8 @@ public record MemberPages(RpcClient client, String name) {
                 first.addresses(),
                 keys,
                 first.keyCount(),
-                first.asOf());
+                first.asOf(),
+                first.standing());
     }
 
     private MemberDetails page(int offset) throws InterruptedException {

@@ -90,12 +90,15 @@ record Diagnosis(Health health) {
 
     private List<FindingLine> findingsOfOldNode() {
         List<FindingLine> found = new ArrayList<>();
-        health.reason().ifPresent(why -> found.add(new FindingLine("problem", "critical", why, health.remedy())));
+        health.reason()
+                .ifPresent(why ->
+                        found.add(new FindingLine("problem", "critical", why, health.remedy(), Optional.empty())));
         found.add(new FindingLine(
                 "version",
                 "info",
                 "this node runs release " + health.version() + ", which reports no findings",
-                Optional.of("for details, run quorate diagnose with --json, or use the command of that release")));
+                Optional.of("for details, run quorate diagnose with --json, or use the command of that release"),
+                Optional.empty()));
         return found;
     }
 }

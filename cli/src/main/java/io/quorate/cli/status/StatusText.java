@@ -14,13 +14,12 @@ import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
 import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrades;
 import io.quorate.api.rpc.NodeAnswers.Peer;
 import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.api.version.BuildInfo;
-import io.quorate.cli.rpc.PendingChanges;
+import io.quorate.cli.rpc.PendingText;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.client.Consistency;
@@ -88,8 +87,7 @@ record StatusText(String url, Answers all, Optional<LedgerSource.Summary> ledger
                 : read(client, "chain.epoch", epoch, FirstBlock.class)
                         .filter(start -> !start.height().equals(Height.ZERO)) // genesis needs no trust
                         .map(start -> new TrustedBlock(start.height(), start.blockId()).toString());
-        List<String> pending = PendingChanges.lines(
-                read(client, "chain.parameters", Json.object(), ChainParameters.class), validators, Instant.now());
+        List<String> pending = PendingText.lines(validators, Instant.now());
         Answers all = new Answers(
                 consensus,
                 health,

@@ -22,7 +22,7 @@ import io.quorate.cli.options.SchemeOption;
 import io.quorate.cli.options.SignerProofFile;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ExpectedChain;
-import io.quorate.cli.rpc.PendingChanges;
+import io.quorate.cli.rpc.PendingText;
 import io.quorate.cli.rpc.QuorumOutlook;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Columns;
@@ -225,7 +225,7 @@ public final class ValidatorCommand implements CommandGroup {
     }
 
     private static String describe(Optional<Epoch> from, Validators set) {
-        String next = PendingChanges.nextEpoch(set, Instant.now());
+        String next = PendingText.nextEpoch(set, Instant.now());
         if (from.isEmpty()) {
             return "a later epoch (queued); the next is " + next;
         }

@@ -159,6 +159,7 @@ class SignedWordsTest {
                 new ProposalLine(
                         id, ProposalLine.OPEN, 0, List.of("harmless"), List.of(), Optional.empty(), Optional.empty()),
                 Bytes.of(Encoding.encode(content)),
-                new AsOf(Height.ZERO, new BlockTime(0), false, Optional.empty()));
+                new AsOf(Height.ZERO, new BlockTime(0), false, Optional.empty()),
+                Optional.empty());
     }
 }

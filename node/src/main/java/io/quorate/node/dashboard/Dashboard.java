@@ -37,6 +37,7 @@ public final class Dashboard {
             "dashboard.css",
             "dom.js",
             "evidence.js",
+            "findings.js",
             "format.js",
             "governance.js",
             "history.js",

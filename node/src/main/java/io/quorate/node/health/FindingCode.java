@@ -21,7 +21,7 @@ public enum FindingCode {
     LEFT_BEHIND(Severity.CRITICAL, Fails.BOTH, "This node is left behind"),
     VOTING_OFF(Severity.CRITICAL, Fails.BOTH, "This validator is not voting"),
     REFUSED(Severity.CRITICAL, Fails.NONE, "Peers refuse this node"),
-    NO_QUORUM(Severity.CRITICAL, Fails.BOTH, "No quorum: too little voting power is present"),
+    NO_QUORUM(Severity.CRITICAL, Fails.BOTH, "No quorum is in reach of this node"),
     STALLED(Severity.CRITICAL, Fails.BOTH, "Finality has stalled"),
     DAMAGED(Severity.CRITICAL, Fails.HEALTH, "This node's database is damaged"),
     OWNER_KEY(Severity.CRITICAL),

@@ -32,8 +32,7 @@ public record Findings(List<Finding> all) {
             // These remedies would mislead: the other validators may well be running, and this node's state is old.
             Set<FindingCode> consequences =
                     EnumSet.of(FindingCode.NO_QUORUM, FindingCode.STARTING, FindingCode.NOT_JOINED);
-            found.replaceAll(
-                    one -> consequences.contains(one.code()) ? one.code().found(one.text()) : one);
+            found.replaceAll(one -> consequences.contains(one.code()) ? one.withoutRemedy() : one);
             found.addAll(RefusalFindings.of(FindingCode.REFUSED, readings));
         } else {
             found.addAll(RefusalFindings.of(FindingCode.DECLINED, readings));
@@ -43,9 +42,11 @@ public record Findings(List<Finding> all) {
         found.addAll(ProgressFindings.starvation(health, readings));
         readings.offenders().forEach(offender -> addOffender(offender, found));
         for (Isolated one : health.replica().isolated()) {
-            found.add(FindingCode.ISOLATED.found(
-                    IsolationText.problem(one.member(), one.modules()),
-                    IsolationText.remedy(one.member(), one.modules())));
+            found.add(FindingCode.ISOLATED
+                    .found(
+                            IsolationText.problem(one.member(), one.modules()),
+                            IsolationText.remedy(one.member(), one.modules()))
+                    .about(one.member()));
         }
         readings.congestion().ifPresent(congestion -> found.add(uplink(congestion)));
         delta(health.replica()).ifPresent(found::add);
@@ -69,10 +70,7 @@ public record Findings(List<Finding> all) {
 
     /** The state of the node in a few words, without a full stop. */
     public String summary() {
-        return all.stream()
-                .flatMap(one -> one.code().headline().stream())
-                .findFirst()
-                .orElse("Finalizing blocks");
+        return all.stream().flatMap(one -> one.headline().stream()).findFirst().orElse("Finalizing blocks");
     }
 
     /** The number of findings with a label. */
@@ -90,17 +88,24 @@ public record Findings(List<Finding> all) {
                 + "; if that goes on, the members can propose an expulsion (docs/operate/membership.md)";
         List<String> throttled = new ArrayList<>(offender.exceeded());
         if (throttled.remove(Offenders.EXECUTION_TIME)) {
-            found.add(FindingCode.COSTLY.found(
-                    member + " made calls that took far longer than their work in the last minute", remedy));
+            found.add(FindingCode.COSTLY
+                    .found(member + " made calls that took far longer than their work in the last minute", remedy)
+                    .about(member));
         }
         if (!throttled.isEmpty()) {
-            found.add(FindingCode.THROTTLED.found(
-                    member + " exceeded its share of " + String.join(", ", throttled) + " in the last minute", remedy));
+            found.add(FindingCode.THROTTLED
+                    .found(
+                            member + " exceeded its share of " + String.join(", ", throttled) + " in the last minute",
+                            remedy)
+                    .about(member));
         }
         if (!offender.faults().isEmpty()) {
-            found.add(FindingCode.FAULTY.found(
-                    member + " sent invalid content in the last minute: " + String.join(", ", offender.faults()),
-                    remedy));
+            found.add(FindingCode.FAULTY
+                    .found(
+                            member + " sent invalid content in the last minute: "
+                                    + String.join(", ", offender.faults()),
+                            remedy)
+                    .about(member));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.node.health;
 
 import io.quorate.chain.ChainQueries;
+import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.types.Epoch;
@@ -13,12 +14,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Detects that the validator set no longer tolerates a Byzantine validator because one was jailed permanently.
+ * Detects that the validator set no longer tolerates a Byzantine validator because one was removed permanently.
  *
- * @param validator the name of that validator
+ * @param validator the account of that validator
  */
-public record LostTolerance(String validator) {
-    /** Empty if the set tolerates a fault, or if it tolerated none when the validator was jailed. Reads the store. */
+public record LostTolerance(ValidatorAccount validator) {
+    /** Empty if the set tolerates a fault, or if it tolerated none when the validator was removed. Reads the store. */
     public static Optional<LostTolerance> find(BlockStore store, Genesis genesis, ValidatorSet current) {
         return BlockStore.ifReadable(() -> {
             ChainQueries queries = new ChainQueries(store.state());
@@ -37,20 +38,28 @@ public record LostTolerance(String validator) {
                     .flatMap(List::stream)
                     .filter(account ->
                             account.status().isPermanent() && !account.jailed().equals(Epoch.ZERO))
-                    // A node that began from a later snapshot may lack the set of that epoch.
-                    .filter(account -> !Tolerance.of(store.epoch(account.jailed())
-                                    .map(EpochStart::set)
-                                    .orElseGet(genesis::validators))
-                            .toleratesNoByzantineFault())
+                    .filter(account -> {
+                        Optional<ValidatorSet> then =
+                                store.epoch(account.jailed()).map(EpochStart::set);
+                        // A node that began from a later snapshot may lack the set of that epoch.
+                        return !Tolerance.of(then.orElseGet(genesis::validators))
+                                        .toleratesNoByzantineFault()
+                                && then.map(set -> set.validators().stream()
+                                                .flatMap(one -> queries.validatorOf(one.key()).stream())
+                                                .anyMatch(account::equals))
+                                        .orElse(account.keys().isPresent());
+                    })
                     .max(Comparator.comparingLong(account -> account.jailed().number()))
-                    .map(account -> new LostTolerance(account.name()));
+                    .map(LostTolerance::new);
         });
     }
 
     Finding finding() {
-        return FindingCode.TOLERANCE.found(
-                validator
-                        + " was removed permanently for conflicting votes, and the chain now tolerates no Byzantine validator",
-                "unless quorate status shows one that is about to enter the set, admit a replacement under a new name and with new keys (docs/operate/membership.md, Replace a tombstoned validator)");
+        return FindingCode.TOLERANCE
+                .found(
+                        validator.name() + " " + StandingText.of(validator)
+                                + ", and the chain now tolerates no Byzantine validator",
+                        "unless quorate status shows one that is about to enter the set, admit a replacement under a new name and with new keys (docs/operate/membership.md, Replace a tombstoned validator)")
+                .about(validator.name());
     }
 }

@@ -47,8 +47,10 @@ final class ProgressFindings {
                                 reason,
                                 "install the upgrade, and start this node again: it then goes on from its last block"));
                     case STALLED ->
-                        List.of((missingPower(health) > 0 ? FindingCode.NO_QUORUM : FindingCode.STALLED)
-                                .found(reason, remedy(health)));
+                        List.of(
+                                missingPower(health) > 0
+                                        ? NoQuorum.of(health, reason, remedy(health))
+                                        : FindingCode.STALLED.found(reason, remedy(health)));
                     case STOPPED ->
                         List.of(FindingCode.STOPPED.found(
                                 reason, "run quorate diagnose against a running node (--rpc)"));
@@ -93,10 +95,12 @@ final class ProgressFindings {
                 .map(ValidatorHealth::name)
                 .toList();
         if (!losers.isEmpty()) {
-            found.add(FindingCode.STARVED.found(
-                    "blocks become final, but most of the last views led by " + Finding.names(losers)
-                            + " were nullified",
-                    "have the operators of " + Finding.names(losers) + " run quorate diagnose; " + otherCauses));
+            found.add(FindingCode.STARVED
+                    .found(
+                            "blocks become final, but most of the last views led by " + Finding.names(losers)
+                                    + " were nullified",
+                            "have the operators of " + Finding.names(losers) + " run quorate diagnose; " + otherCauses)
+                    .about(losers));
         }
         Duration starved = health.replica().starvedFor();
         if (starved.compareTo(TOLERATED_DELAY) > 0) {

@@ -5,6 +5,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -16,8 +17,13 @@ import java.util.stream.Collectors;
  */
 public record Tolerance(ValidatorSet set, int crashes, int byzantine) {
     public static Tolerance of(ValidatorSet set) {
+        return of(set, any -> true);
+    }
+
+    /** What is left if only some validators can be relied on. The power of the others still counts towards the total. */
+    public static Tolerance of(ValidatorSet set, Predicate<Validator> trusted) {
         List<VotingPower> powers =
-                set.validators().stream().map(Validator::power).toList();
+                set.validators().stream().filter(trusted).map(Validator::power).toList();
         return new Tolerance(set, crashesAmong(powers, set.total()), byzantineAmong(powers, set.total()));
     }
 

@@ -38,14 +38,16 @@ final class ValidatorFindings {
         health.validators().forEach(this::examine);
         if (!missing.isEmpty()) {
             String names = Finding.names(missing);
-            found.add(FindingCode.MISSING.found(
-                    "no votes arrive from " + names,
-                    "start " + names + ", or fix the network" + urgency()
-                            + "; if a node is running, have its operator run quorate diagnose, and set --public-addr"
-                            + " if it is behind a port mapping"));
+            found.add(FindingCode.MISSING
+                    .found(
+                            "no votes arrive from " + names,
+                            "start " + names + ", or fix the network" + urgency()
+                                    + "; if a node is running, have its operator run quorate diagnose, and set --public-addr"
+                                    + " if it is behind a port mapping")
+                    .about(missing));
         }
         readings.lostTolerance().get().map(LostTolerance::finding).ifPresent(found::add);
-        health.clockSkew().ifPresent(skew -> addClock("this machine", skew));
+        health.clockSkew().ifPresent(skew -> found.add(clock("this machine", skew)));
         return found;
     }
 
@@ -56,9 +58,9 @@ final class ValidatorFindings {
                 BlockStore.ifReadable(() -> readings.accounts().apply(key));
         // VotingFindings reports the status of this node's own validator, and why it does not sign.
         if (!health.own().isRegisteredWith(key)) {
-            Optional<ValidatorStatus> jailed =
-                    account.map(ValidatorAccount::status).filter(ValidatorStatus::isJailed);
-            jailed.ifPresent(status -> addRemoved(name, status));
+            Optional<ValidatorAccount> jailed =
+                    account.filter(known -> known.status().isJailed());
+            jailed.ifPresent(known -> addRemoved(name, known));
             // A halted chain may need even the votes of a validator that is about to be removed.
             if (jailed.isEmpty() || health.progress() != Progress.FINALIZING) {
                 examinePresence(validator, key);
@@ -67,18 +69,24 @@ final class ValidatorFindings {
             examinePresence(validator, key);
         }
         if (health.hasClone(validator)) {
-            found.add(FindingCode.CLONE.found(
-                    "two nodes run with the keys of " + name + ", which is slashed if both vote",
-                    (health.own().isRegisteredWith(key) ? "find the other node, and" : "have the operator of " + name)
-                            + " stop one of them at once, and for good"
-                            + " (docs/operate/storage.md, The signing journal)"));
+            found.add(FindingCode.CLONE
+                    .found(
+                            "two nodes run with the keys of " + name + ", which is slashed if both vote",
+                            (health.own().isRegisteredWith(key)
+                                            ? "find the other node, and"
+                                            : "have the operator of " + name)
+                                    + " stop one of them at once, and for good"
+                                    + " (docs/operate/storage.md, The signing journal)")
+                    .about(name));
         }
         validator.floodRate().ifPresent(rate -> addFlood(name, rate));
-        validator.clockSkew().ifPresent(skew -> addClock(name, skew));
+        validator.clockSkew().ifPresent(skew -> found.add(clock(name, skew).about(name)));
         if (account.isPresent() && account.get().score().isInactive()) {
             int percent = account.get().score().reputation() / BASIS_POINTS_PER_PERCENT;
-            found.add(FindingCode.INACTIVE.found(name + " missed too many proposals in an epoch, and is now elected"
-                    + " leader less often (reputation " + percent + "%)"));
+            found.add(FindingCode.INACTIVE
+                    .found(name + " missed too many proposals in an epoch, and is now elected"
+                            + " leader less often (reputation " + percent + "%)")
+                    .about(name));
         }
     }
 
@@ -87,21 +95,26 @@ final class ValidatorFindings {
         String diagnose = "have the operator of " + name + " run quorate diagnose";
         Optional<PeerNetwork.Ban> ban = readings.bans().apply(key);
         if (ban.isPresent()) {
-            found.add(FindingCode.BANNED.found(
-                    "this node refuses " + name + " for another "
-                            + ban.get().left().toSeconds() + " s",
-                    "an operator of this node has banned " + name + " (quorate peers unban "
-                            + ban.get().target().text() + " lifts the ban)"));
+            found.add(FindingCode.BANNED
+                    .found(
+                            "this node refuses " + name + " for another "
+                                    + ban.get().left().toSeconds() + " s",
+                            "an operator of this node has banned " + name + " (quorate peers unban "
+                                    + ban.get().target().text() + " lifts the ban)")
+                    .about(name));
         } else if (health.hasWrongKey(validator)) {
-            found.add(FindingCode.PEER_KEY.found(
-                    name + " is running with a key other than the one on chain",
-                    diagnose + "; if its key is lost, see docs/operate/lost-key.md"));
+            found.add(FindingCode.PEER_KEY
+                    .found(
+                            name + " is running with a key other than the one on chain",
+                            diagnose + "; if its key is lost, see docs/operate/lost-key.md")
+                    .about(name));
         } else if (!validator.isPresent()) {
             missing.add(name);
         } else if (validator.isConnected() && validator.silence().isPresent()) {
             long seconds = validator.silence().get().toSeconds();
-            found.add(FindingCode.SILENT.found(
-                    name + " is connected, but has not voted for " + seconds + " s", diagnose + urgency()));
+            found.add(FindingCode.SILENT
+                    .found(name + " is connected, but has not voted for " + seconds + " s", diagnose + urgency())
+                    .about(name));
         }
     }
 
@@ -109,28 +122,33 @@ final class ValidatorFindings {
         return health.progress() == Progress.FINALIZING ? " before another validator fails" : "";
     }
 
-    private void addRemoved(String name, ValidatorStatus status) {
-        found.add(FindingCode.REMOVED.found(
-                name + " is " + status.label() + ", and leaves the validator set when this epoch ends",
-                "postpone maintenance until then, because its power still counts towards the total"
-                        + (status == ValidatorStatus.EXPELLED
-                                ? ""
-                                : "; quorate forensics --chain CHAIN --rpc URL shows the evidence")));
+    private void addRemoved(String name, ValidatorAccount account) {
+        found.add(FindingCode.REMOVED
+                .found(
+                        name + " " + StandingText.of(account) + ", and leaves the validator set when this epoch ends",
+                        "postpone maintenance until then, because its power still counts towards the total"
+                                + (account.status() == ValidatorStatus.EXPELLED
+                                        ? ""
+                                        : "; quorate forensics --chain CHAIN --rpc URL shows the evidence"))
+                .about(name));
     }
 
     private void addFlood(String name, long rate) {
         // An attacker can make an honest validator forward a flood, so the rate alone justifies no ban.
-        found.add(FindingCode.FLOODING.found(
-                name + " sends " + rate + " signatures per second, far more than the chain needs",
-                "if the flood continues, notify the operator of " + name + ": its node is faulty, or forwards a flood"
-                        + " from its clients or peers; only if it is faulty, and the other connected validators are a"
-                        + " quorum: quorate peers ban " + name));
+        found.add(FindingCode.FLOODING
+                .found(
+                        name + " sends " + rate + " signatures per second, far more than the chain needs",
+                        "if the flood continues, notify the operator of " + name
+                                + ": its node is faulty, or forwards a flood"
+                                + " from its clients or peers; only if it is faulty, and the other connected validators are a"
+                                + " quorum: quorate peers ban " + name)
+                .about(name));
     }
 
-    private void addClock(String name, Duration ahead) {
+    private static Finding clock(String name, Duration ahead) {
         String offset = String.format(Locale.ROOT, "%.1f s", Math.abs(ahead.toMillis()) / 1e3);
-        found.add(FindingCode.CLOCK.found(
+        return FindingCode.CLOCK.found(
                 name + " is " + offset + (ahead.isNegative() ? " behind" : " ahead of") + " most validators",
-                "synchronise the clock of " + name));
+                "synchronise the clock of " + name);
     }
 }

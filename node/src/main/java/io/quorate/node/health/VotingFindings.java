@@ -34,7 +34,9 @@ final class VotingFindings {
         if (status != ValidatorStatus.EXPELLED) {
             health.memberProblem().ifPresent(one -> found.add(FindingCode.MEMBER.found(one.problem(), one.remedy())));
         }
-        return found;
+        List<String> own = health.own().account().map(ValidatorAccount::name).filter(name -> !name.isEmpty()).stream()
+                .toList();
+        return found.stream().map(one -> one.about(own)).toList();
     }
 
     static Optional<Finding> disagreement(NodeHealth health) {

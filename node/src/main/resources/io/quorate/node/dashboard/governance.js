@@ -1,14 +1,18 @@
 // The members, their proposals, and the upgrade that they have approved.
 
-import { byId, each, html, mark, memberLinks, row, setText, showLines, showMember } from "./dom.js";
+import { blockLink } from "./blocks.js";
+import { byId, code, each, html, link, mark, memberLinks, row, setText, showLines, showMember } from "./dom.js";
+import { linked } from "./findings.js";
 import { clip, count, time, whole } from "./format.js";
-import { pendingChanges } from "./verdict.js";
-import { patch } from "./patch.js";
-import { quote } from "./text.js";
+import { keyed, patch } from "./patch.js";
+import { inline, quote } from "./text.js";
+import { takesEffect } from "./verdict.js";
 
-const MAX_ACTION_LENGTH = 160;
-const MAX_ACTIONS = 6;
+const STALE = { consistency: "stale" };
+const SHOWN_PROPOSALS = 12;
+const MAX_PAGE = 50;
 
+const proposalLink = (id) => link(`#find/${id}`, code(id));
 const names = (voters) => (voters.length === 0 ? ["nobody"] : memberLinks(voters.map(({ member }) => member)));
 
 export function showMembers({ members }) {
@@ -34,84 +38,115 @@ export function showMembers({ members }) {
   );
 }
 
-export function showProposals({ proposals, total }) {
+/** Sets up the lists of proposals. Returns a function that refreshes them. */
+export function addProposals(connection, onError) {
+  let offset = 0;
+  let refreshes = 0;
+  let contents = new Map(); // of the proposals that are shown, by id, since a content never changes
+  const list = (from, limit) => connection.call("proposal.list", { offset: from, limit, ...STALE });
+  // The list has only summaries, which are not enough to decide on.
+  const contentOf = async (id) => contents.get(id) ?? (await connection.call("proposal.get", { id, ...STALE })).lines;
+  const listOpen = async () => {
+    const open = [];
+    for (let from = 0; open.length === from; from += MAX_PAGE) {
+      open.push(...(await list(from, MAX_PAGE)).proposals.filter(({ status }) => status === "open"));
+    }
+    return open;
+  };
+  const refresh = async () => {
+    const turn = ++refreshes;
+    const [{ proposals, total }, open, { member }, { members }] = await Promise.all([
+      list(offset, SHOWN_PROPOSALS),
+      listOpen(),
+      connection.call("system.identity"),
+      connection.call("member.list", STALE),
+    ]);
+    const waiting = open.filter(({ approvals }) => approvals.missing.some((voter) => voter.member === member));
+    const read = new Map();
+    for (const { id } of [...proposals, ...waiting]) if (!read.has(id)) read.set(id, await contentOf(id));
+    if (turn !== refreshes) return;
+    contents = read;
+    if (offset > 0 && offset >= total) return move(-offset);
+    const known = members.map(({ name }) => name);
+    const cards = (some) => some.map((proposal) => card(proposal, read.get(proposal.id), known));
+    showProposals(cards(proposals), offset, total);
+    showWaitingProposals(cards(waiting), member);
+  };
+  const move = (by) => {
+    offset = Math.max(0, offset + by);
+    refresh().catch(onError);
+  };
+  byId("earlier-proposals").addEventListener("click", () => move(-SHOWN_PROPOSALS));
+  byId("further-proposals").addEventListener("click", () => move(SHOWN_PROPOSALS));
+  return refresh;
+}
+
+function showProposals(cards, offset, total) {
   const section = byId("proposals");
-  setText(byId("proposals-note"), total > proposals.length ? `${proposals.length} of ${whole(total)}` : "");
-  section.querySelector(".empty").hidden = proposals.length > 0;
-  each(section.querySelector("ul"), proposals, (proposal) => proposal.id, card, fillCard);
+  const isAll = cards.length === total;
+  const end = offset + cards.length;
+  setText(byId("proposals-note"), isAll ? "" : `${whole(offset + 1)} to ${whole(end)} of ${whole(total)}`);
+  section.querySelector(".empty").hidden = total > 0;
+  section.querySelector(".pager").hidden = isAll;
+  byId("earlier-proposals").disabled = offset === 0;
+  byId("further-proposals").disabled = end >= total;
+  patch(section.querySelector("ul"), ...cards);
 }
 
 /** The open proposals that lack the approval of this node's member. */
-export function showWaitingProposals(proposals, member) {
-  const waiting = proposals.filter(
-    ({ status, approvals }) => status === "open" && approvals?.missing.some((voter) => voter.member === member),
-  );
-  byId("waiting-proposals").hidden = waiting.length === 0;
-  setText(
-    byId("waiting-proposals-title"),
-    `${count(waiting.length, "proposal waits", "proposals wait")} for ${member}`,
-  );
-  each(byId("waiting-proposals").querySelector("ul"), waiting, (proposal) => proposal.id, card, fillCard);
-}
-
-function card() {
-  return html(
-    "li",
-    {},
-    html("h3"),
-    html("p", { class: "status" }),
-    html("ul", { class: "actions" }),
-    html("p", { class: "quiet more" }),
-    html("p", { class: "quiet rules" }),
-  );
-}
-
-function fillCard(item, { id, status, actions, approvals, expiryMillis, failure }) {
-  const [title, state, list, more, rules] = item.children;
-  quote(title, clip(id, 13), id);
-  setText(state, status);
-  mark(item, "status", status);
-  const shown = actions.slice(0, MAX_ACTIONS).map((text, index) => ({ text, index }));
-  each(
-    list,
-    shown,
-    ({ index }) => index,
-    () => html("li"),
-    (line, { text }) => quote(line, clip(text, MAX_ACTION_LENGTH), text),
-  );
-  setText(
-    more,
-    actions.length > shown.length ? `and ${count(actions.length - shown.length, "more action", "more actions")}` : "",
-  );
-  if (approvals === undefined) {
-    quote(rules, failure ?? "");
-    return;
+function showWaitingProposals(cards, member) {
+  byId("waiting-proposals").hidden = cards.length === 0;
+  if (cards.length > 0) {
+    const title = `${count(cards.length, "proposal waits", "proposals wait")} for `;
+    patch(byId("waiting-proposals-title"), title, ...memberLinks([member]));
   }
-  patch(
-    rules,
-    `power ${whole(approvals.power)}, quorum ${whole(approvals.quorumPower)} · approved: `,
-    ...names(approvals.given),
-    " · missing: ",
-    ...names(approvals.missing),
-    ` · expires ${time(expiryMillis)}`,
+  patch(byId("waiting-proposals").querySelector("ul"), ...cards);
+}
+
+function card({ id, status, approvals, expiryMillis, failure }, lines, members) {
+  const rules =
+    approvals === undefined
+      ? [inline(failure ?? "")]
+      : [
+          `power ${whole(approvals.power)}, quorum ${whole(approvals.quorumPower)} · approved: `,
+          ...names(approvals.given),
+          " · missing: ",
+          ...names(approvals.missing),
+          ` · expires ${time(expiryMillis)}`,
+        ];
+  return keyed(
+    id,
+    html(
+      "li",
+      { class: "proposal", "data-status": status },
+      html("h3", {}, proposalLink(id)),
+      html("p", { class: "status" }, status),
+      html("ul", { class: "actions" }, ...lines.map((line) => html("li", {}, ...linked(line, members)))),
+      html("p", { class: "quiet rules" }, ...rules),
+    ),
   );
 }
 
 export function showHaltHeight({ haltHeight }) {
   byId("halt").hidden = haltHeight === undefined;
-  setText(byId("halt"), `This node stops after block ${whole(haltHeight)} (--halt-height).`);
+  if (haltHeight === undefined) return;
+  patch(byId("halt"), "This node stops after block ", blockLink(haltHeight), " (--halt-height).");
 }
 
 export function showUpgrade({ upgrade }) {
   byId("upgrade").hidden = upgrade === undefined;
   if (upgrade === undefined) return;
-  const { name, timeMillis, protocolVersion, modules, ready, lacks } = upgrade;
+  const { name, proposal, timeMillis, protocolVersion, modules, ready, lacks } = upgrade;
   quote(byId("upgrade-title"), `Upgrade ${clip(name, 64)} is scheduled`);
   const versions = [
     `protocol version ${protocolVersion}`,
     ...modules.map((module) => `${module.name} version ${module.version}`),
   ].join(", ");
-  quote(byId("upgrade-plan"), `With the first epoch after ${time(timeMillis)}, once a quorum is ready: ${versions}.`);
+  patch(
+    byId("upgrade-plan"),
+    inline(`With the first epoch after ${time(timeMillis)}, once a quorum is ready: ${versions}. Proposal `),
+    proposalLink(proposal),
+  );
   patch(
     byId("upgrade-ready"),
     "Ready: ",
@@ -123,6 +158,14 @@ export function showUpgrade({ upgrade }) {
   quote(byId("upgrade-lacks"), lacks === undefined ? "" : `This node is not ready: ${lacks}`);
 }
 
-export function showPending(parameters, set, now) {
-  showLines(byId("pending"), pendingChanges(parameters, set, now));
+/** A pending change in an answer of consensus.validators, as a sentence. */
+export function pendingLine({ epoch, member, text }, set, now) {
+  return [`${takesEffect(epoch, set, now)}: `, ...linked(text, [member]), "."];
+}
+
+export function showPending(set, now) {
+  showLines(
+    byId("pending"),
+    set.pending.map((change) => pendingLine(change, set, now)),
+  );
 }

@@ -6,15 +6,9 @@ import { drawVotes, LatencyPlot, RatePlot } from "./charts.js";
 import { Connection } from "./connection.js";
 import { byId, each, html, mark, memberLink, setText } from "./dom.js";
 import { addEvidencePage, showSlashings } from "./evidence.js";
+import { findingItems, linked } from "./findings.js";
 import { ago, bytes, count, label, millis, percent, short, whole } from "./format.js";
-import {
-  showHaltHeight,
-  showMembers,
-  showPending,
-  showProposals,
-  showUpgrade,
-  showWaitingProposals,
-} from "./governance.js";
+import { addProposals, showHaltHeight, showMembers, showPending, showUpgrade } from "./governance.js";
 import { History } from "./history.js";
 import { addMemberPage } from "./member.js";
 import { showPage } from "./pages.js";
@@ -25,8 +19,6 @@ import { summarizeHealth, summarizeRound, summarizeTolerance } from "./verdict.j
 import { patch } from "./patch.js";
 
 const TOKEN = "quorate.token";
-const PROPOSALS = 12;
-const MAX_PROPOSALS = 50;
 const ROUNDS = 4;
 const SLASHINGS = 4;
 const SLOW_MILLIS = 5_000;
@@ -224,6 +216,7 @@ const status = every(1000, async () => {
   showHealth(health);
   showHaltHeight(health);
   showValidators(set, { self, health, peers: network.peers });
+  showPending(set, history.now());
   showPeers(network);
   if (state !== undefined) showRound();
   showFigures(health);
@@ -238,16 +231,10 @@ const evidence = every(
 every(SLOW_MILLIS, async () => {
   const stale = { consistency: "stale" };
   showMembers(await connection.call("member.list", stale));
-  const { proposals, total } = await connection.call("proposal.list", { limit: MAX_PROPOSALS, ...stale });
-  showProposals({ proposals: proposals.slice(0, PROPOSALS), total });
-  showWaitingProposals(proposals, (await connection.call("system.identity")).member);
   showUpgrade(await connection.call("chain.upgrade", stale));
-  showPending(
-    await connection.call("chain.parameters", stale),
-    await connection.call("consensus.validators"),
-    history.now(),
-  );
 });
+
+every(SLOW_MILLIS, addProposals(connection, showError));
 
 every(SLOW_MILLIS, async () =>
   showStorage(await connection.call("chain.storage"), await connection.call("consensus.health")),
@@ -294,8 +281,8 @@ export function setChainName(name) {
 }
 
 function showWho() {
-  const role = identity === undefined ? "" : identity.self ? label(identity.self) : "a full node";
-  setText(byId("who"), [chain && `chain ${chain}`, role].filter(Boolean).join(" · "));
+  const role = identity === undefined ? "" : identity.self ? memberLink(label(identity.self)) : "a full node";
+  patch(byId("who"), chain && `chain ${chain}`, chain && role && " · ", role);
 }
 
 function nameOf(index) {
@@ -310,7 +297,7 @@ function showRound() {
   if (set === undefined || shown?.epoch !== set.epoch) return;
   const { phase, outcome, note } = summarizeRound(shown, state);
   for (const step of byId("phases").children) mark(step, "now", step.dataset.phase === phase ? "yes" : "no");
-  setText(byId("waiting"), note);
+  patch(byId("waiting"), ...linked(note, validatorNames()));
   setText(byId("round-title"), `View ${whole(shown.view)}`);
   patch(
     byId("round-place"),
@@ -364,34 +351,10 @@ function showHealth(health) {
     document.title = `${level === "bad" ? "⚠ " : ""}${state?.self ? label(state.self) : "full node"} · Quorate`;
 }
 
+const validatorNames = () => set?.validators.map(label) ?? [];
+
 function showFindings(findings) {
-  // Only the advice on the most important finding is unfolded, so that the rest of the page stays in sight.
-  const make = ([position]) =>
-    html(
-      "li",
-      {},
-      html("code"),
-      html("details", position === 0 ? { open: "" } : {}, html("summary"), html("p", { class: "quiet" })),
-    );
-  each(
-    byId("findings"),
-    findings.entries(),
-    ([position]) => position,
-    make,
-    (line, [, finding]) => {
-      const [
-        code,
-        {
-          children: [text, remedy],
-        },
-      ] = line.children;
-      mark(line, "level", finding.level);
-      code.title = finding.level;
-      setText(code, finding.code);
-      setText(text, finding.text);
-      setText(remedy, finding.remedy === undefined ? "" : `To do: ${finding.remedy}`);
-    },
-  );
+  patch(byId("findings"), ...findingItems(findings, validatorNames()));
 }
 
 function showFigures(health) {

@@ -1,11 +1,14 @@
 // The page of a member and its validator: stake, keys, turns, faults and recent blocks.
 
 import { blockLink } from "./blocks.js";
-import { code, facts, html, note, section, table, tableRow, tone, wrapping } from "./dom.js";
-import { bytes, count, instant, percent, whole } from "./format.js";
+import { code, facts, html, link, mark, note, section, table, tableRow, tone, wrapping } from "./dom.js";
+import { findingItems } from "./findings.js";
+import { ago, bytes, count, instant, label, percent, whole } from "./format.js";
+import { pendingLine } from "./governance.js";
 import { addBuiltPages } from "./pages.js";
 import { legend, Strip, tally } from "./participation.js";
 import { inline, lines } from "./text.js";
+import { connectionOf, summarizeHealth } from "./verdict.js";
 
 const SEARCHED_BLOCKS = 100;
 const SHOWN_BLOCKS = 10;
@@ -23,14 +26,17 @@ export function addMemberPage(connection, onError) {
   const build = async ({ name, skip }) => {
     const details = await connection.find("member.get", { name, offset: skip, limit: KEYS, consistency: "stale" });
     if (details.missing) return { sections: [section(name, note(`The node answers: ${details.missing}.`))] };
-    const [set, faults, { blocks }] = await Promise.all([
+    const [set, faults, { blocks }, health, { peers }, { self }] = await Promise.all([
       connection.call("consensus.validators", { participation: true }),
       connection.call("consensus.evidence"),
       connection.call("chain.blocks", { limit: SEARCHED_BLOCKS }),
+      connection.call("consensus.health"),
+      connection.call("net.peers"),
+      connection.call("consensus.state"),
     ]);
     const validator = set.validators.find(({ account }) => account === details.member.account);
     const sections = [
-      summary(details, validator, set),
+      summary(details, validator, set, health, validator && connectionOf(validator, self, health, peers)),
       turns(validator, set),
       faultsOf(details.member, faults),
       recentBlocks(name, blocks),
@@ -41,22 +47,40 @@ export function addMemberPage(connection, onError) {
   return addBuiltPages(route, build, onError);
 }
 
-function summary({ member, addresses }, validator, { totalPower }) {
+function summary({ member, standing, addresses }, validator, set, health, reach) {
   const { name, status, stake, storage } = member;
-  return section(
+  const { validators, totalPower } = set;
+  const now = health.finalizedTimeMillis + health.sinceFinalizedMillis;
+  const changes = set.pending
+    .filter((change) => change.member === name)
+    .map((change) => html("li", {}, ...pendingLine(change, set, now)));
+  const findings = health.findings.filter(({ members }) => members?.includes(name));
+  const element = section(
     name,
+    html("ul", { class: "findings", "aria-label": "Findings" }, ...findingItems(findings, validators.map(label))),
     facts({
+      Connection: reach && html("span", { "data-level": reach.level }, reach.text),
+      "Last vote":
+        validator && (validator.lastVote ? ago(validator.lastVote.agoMillis) : "none received in this epoch"),
       Member: status,
-      Validator: member.validator ?? "none",
+      Validator: [undefined, "active"].includes(member.validator)
+        ? (member.validator ?? "none")
+        : `${member.validator}: it ${standing}`,
       Stake: whole(stake),
       Power: validator
         ? `${whole(validator.power)} of ${whole(totalPower)} (${percent(validator.power, totalPower)})`
         : "none in this epoch",
+      Pending: changes.length === 0 ? undefined : html("ul", {}, ...changes),
       Reputation: validator?.reputation === undefined ? undefined : percent(validator.reputation, 10_000),
-      Budget: storage && `${bytes(Math.max(0, storage.balance))} of ${bytes(storage.budget)} left to write`,
+      Budget:
+        storage === undefined || status === "expelled"
+          ? undefined
+          : `${bytes(Math.max(0, storage.balance))} of ${bytes(storage.budget)} left to write`,
       Nodes: addresses.length === 0 ? undefined : code(html("span", {}, ...lines(addresses.join("\n")))),
     }),
   );
+  mark(element, "level", reach?.level === "bad" ? "bad" : summarizeHealth({ ...health, findings }).level);
+  return element;
 }
 
 function turns(validator, { views }) {
@@ -115,7 +139,7 @@ function recentBlocks(name, blocks) {
 function keys({ member, consensusKey, nextConsensusKey, keys: listed, keyCount }, skip) {
   // A post-quantum key has thousands of digits.
   const line = (role, key) =>
-    tableRow([wrapping(role), wrapping(code(key.length > 64 ? `${key.slice(0, 64)}…` : key))]);
+    tableRow([wrapping(role), wrapping(code(key.length > 64 ? `${key.slice(0, 64)}…` : key))], key);
   const roleOf = ({ roles, instance, prefixes }) =>
     instance === undefined
       ? roles.join(", ")
@@ -125,9 +149,14 @@ function keys({ member, consensusKey, nextConsensusKey, keys: listed, keyCount }
     ...(nextConsensusKey === undefined || skip > 0 ? [] : [line("next consensus", nextConsensusKey)]),
     ...listed.map((key) => line(roleOf(key), key.key)),
   ];
-  const further =
-    skip + listed.length < keyCount
-      ? html("a", { href: `#member/${member.name}?skip=${skip + KEYS}` }, "Further keys")
-      : "";
-  return section("Keys", table(["Role", "Key"], rows), further);
+  const page = (from, text) => link(`#member/${member.name}${from > 0 ? `?skip=${from}` : ""}`, text);
+  const pages = [
+    ...(skip > 0 ? [page(skip - KEYS, "Earlier keys")] : []),
+    ...(skip + listed.length < keyCount ? [page(skip + KEYS, "Further keys")] : []),
+  ];
+  return section(
+    "Keys",
+    table(["Role", "Key"], rows),
+    pages.length === 0 ? "" : html("p", { class: "pager" }, ...pages),
+  );
 }

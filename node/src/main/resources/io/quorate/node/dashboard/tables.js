@@ -5,7 +5,7 @@ import { byId, each, facts, html, mark, pair, row, setText, showMember } from ".
 import { bytes, clip, coarse, count, label, percent, short, time, whole } from "./format.js";
 import { legend, Strip, tally } from "./participation.js";
 import { connectionOf, summarizeUplink } from "./verdict.js";
-import { patch } from "./patch.js";
+import { keyed, patch } from "./patch.js";
 import { quote } from "./text.js";
 
 const strips = new WeakMap();
@@ -30,7 +30,8 @@ function showViewsTitle(pointed = pointedAt) {
 /** `set` is an answer of consensus.validators, and `self` this node's validator, if it has one. */
 export function showValidators(set, { self, health, peers }) {
   const { validators, totalPower, quorumPower, others, views } = set;
-  const outside = others.length === 0 ? "" : ` · ${others.length} with stake outside the set`;
+  const staked = others.filter(({ stake }) => stake > 0).length;
+  const outside = staked === 0 ? "" : ` · ${staked} with stake outside the set`;
   setText(
     byId("validators-note"),
     `${whole(validators.length)} in epoch ${whole(set.epoch)} · quorum ${whole(quorumPower)} of ${whole(totalPower)}${outside}`,
@@ -88,7 +89,7 @@ export function showPeers({ peers, uplink }) {
       quote(address, clip(peer.address.replace(`/p2p/${peer.id}`, "") || "needs a token", 40), peer.address);
       setText(direction, peer.direction);
       // A peer's height is 0 until it has reported one.
-      setText(height, whole(peer.finalizedHeight || undefined));
+      patch(height, peer.finalizedHeight === 0 ? "–" : blockLink(peer.finalizedHeight));
       setText(roundTrip, peer.roundTripMicros === undefined ? "–" : `${short(peer.roundTripMicros / 1000)} ms`);
       setText(queued, bytes(peer.queuedBytes));
       setText(received, bytes(peer.bytesIn));
@@ -113,14 +114,14 @@ export function showStorage({ databaseBytes, oldestHeight, newestHeight, snapsho
   const forecast =
     diskSpace?.fullInMillis === undefined ? "" : `; full in ${coarse(diskSpace.fullInMillis)} at the present rate`;
   const copies = snapshots.map(({ height, createdMillis }) =>
-    html("li", {}, blockLink(height, `block ${whole(height)}`), `, taken ${time(createdMillis)}`),
+    keyed(height, html("li", {}, blockLink(height, `block ${whole(height)}`), `, taken ${time(createdMillis)}`)),
   );
   patch(
     byId("stored"),
     facts({
       Blocks:
         oldestHeight > 1
-          ? `${whole(oldestHeight)} to ${whole(newestHeight)}; earlier ones are pruned`
+          ? html("span", {}, blockLink(oldestHeight), " to ", blockLink(newestHeight), "; earlier ones are pruned")
           : "all since genesis",
       Database: databaseBytes === undefined ? undefined : `${bytes(databaseBytes)}, without its newest writes`,
       Disk:
@@ -130,7 +131,7 @@ export function showStorage({ databaseBytes, oldestHeight, newestHeight, snapsho
       Offered:
         offeredHeight === undefined
           ? undefined
-          : `the state of block ${whole(offeredHeight)}, to peers that sync from a snapshot`,
+          : html("span", {}, "the state of block ", blockLink(offeredHeight), ", to peers that sync from a snapshot"),
     }),
   );
 }

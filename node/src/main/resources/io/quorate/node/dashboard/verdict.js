@@ -1,6 +1,7 @@
 // What the dashboard says in words: the node's judgements, how far a view has come, and what is about to change.
 
-import { ago, clip, coarse, duration, label, millis, percent, short, time, whole } from "./format.js";
+import { memberLinks } from "./dom.js";
+import { ago, clip, coarse, label, millis, percent, short, time, whole } from "./format.js";
 
 const COLOURS = { critical: "bad", warning: "warn" };
 const DAY_MILLIS = 86_400_000;
@@ -71,15 +72,17 @@ export function summarizeRound(round, state) {
 export function recentFaults({ pending, penalties }, now) {
   const where = ({ epoch, view }) => `in epoch ${whole(epoch)}, view ${whole(view)}`;
   return [
-    ...pending.map(
-      (fault) => `${fault.reason} by ${accused(fault)} ${where(fault)} is proven, but not on the chain yet.`,
-    ),
+    ...pending.map((fault) => [
+      `${fault.reason} by `,
+      ...memberLinks(fault.validators.map(label)),
+      ` ${where(fault)} is proven, but not on the chain yet.`,
+    ]),
     ...penalties
       .filter(({ timeMillis }) => now - timeMillis < DAY_MILLIS)
-      .map(
-        (one) =>
-          `${accused(one)} was slashed ${ago(now - one.timeMillis)} for ${one.reason} ${where(one)}, and lost ${whole(one.penalty)} of its stake of ${whole(one.penalty + one.stakeLeft)}.`,
-      ),
+      .map((one) => [
+        ...memberLinks([accused(one)]),
+        ` was slashed ${ago(now - one.timeMillis)} for ${one.reason} ${where(one)}, and lost ${whole(one.penalty)} of its stake of ${whole(one.penalty + one.stakeLeft)}.`,
+      ]),
   ];
 }
 
@@ -88,33 +91,9 @@ export function accused({ validators, name, publicKey }) {
   return validators?.map(label).join(", ") ?? name ?? clip(publicKey, 12);
 }
 
-const SET_CHANGES = { joining: "enters", unjailing: "enters", leaving: "leaves" };
-
-/** The changes that wait for the end of an epoch, by the answers to chain.parameters and consensus.validators. */
-export function pendingChanges({ current, next = current }, { epoch, endMillis, validators, others }, now) {
-  const when = (from) =>
-    from === epoch + 1
-      ? `From epoch ${whole(from)}, at ${time(endMillis)} (${endMillis > now ? `in ${coarse(endMillis - now)}` : "due now"})`
-      : `From epoch ${whole(from)}`;
-  const parameters = Object.keys(next)
-    .filter((key) => key !== "modules" && current[key] !== next[key])
-    .map((key) => {
-      // The names are those that quorate proposal new --set takes.
-      const name = key.replace(/Millis$/, "").replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
-      const value = key.endsWith("Millis") ? duration : whole;
-      return `${name} changes from ${value(current[key])} to ${value(next[key])}`;
-    });
-  const settingsOf = ({ modules }, name) => JSON.stringify(modules.find((module) => module.name === name)?.settings);
-  const modules = next.modules
-    .filter(({ name }) => settingsOf(current, name) !== settingsOf(next, name))
-    .map(({ name }) => `the settings of the module ${name} change`);
-  return [
-    ...[...parameters, ...modules].map((change) => `${when(epoch + 1)}: ${change}.`),
-    ...[...validators, ...others]
-      .filter(({ changesIn }) => changesIn !== undefined)
-      .map(({ name = "a validator", status, changesIn }) => {
-        const verb = SET_CHANGES[status];
-        return `${when(changesIn)}: ${verb ? `${name} ${verb} the validator set` : `the voting power of ${name} changes`}.`;
-      }),
-  ];
+/** When a pending change of an epoch takes effect, by an answer of consensus.validators. */
+export function takesEffect(from, { epoch, endMillis }, now) {
+  if (from === undefined) return "From a later epoch";
+  if (from !== epoch + 1) return `From epoch ${whole(from)}`;
+  return `From epoch ${whole(from)}, at ${time(endMillis)} (${endMillis > now ? `in ${coarse(endMillis - now)}` : "due now"})`;
 }

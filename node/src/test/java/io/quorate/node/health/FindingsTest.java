@@ -183,7 +183,8 @@ class FindingsTest {
     void nobodyIsToldToStartATombstonedValidatorUnlessTheChainNeedsIt() {
         node.lose("dave");
         node.accounts.put(JudgedNode.key("dave"), JudgedNode.ACCOUNT.with(ValidatorStatus.TOMBSTONED));
-        assertThat(node.found("removed")).contains("dave is tombstoned", "quorate forensics");
+        assertThat(node.found("removed"))
+                .contains("dave was slashed and jailed permanently (tombstoned)", "quorate forensics");
 
         node.lose("bob");
         node.progress = Progress.STALLED;
@@ -323,6 +324,35 @@ class FindingsTest {
 
         node.lose("dave");
         assertThat(node.found("no_quorum", "missing")).contains("--bootnodes");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "JAILED, was slashed and jailed for an invalid proposal",
+        "TOMBSTONED, was slashed and jailed permanently (tombstoned) for conflicting votes",
+        "EXPELLED, was expelled by a proposal"
+    })
+    void aRemovedValidatorIsNamedWithTheReasonThatTheChainRecords(ValidatorStatus status, String reason) {
+        node.accounts.put(JudgedNode.key("dave"), JudgedNode.ACCOUNT.with(status));
+
+        assertThat(node.found("removed")).startsWith("dave " + reason + ", and leaves");
+        assertThat(node.findings().all().get(0).members()).containsExactly("dave");
+    }
+
+    @Test
+    void theChainHasHaltedOnlyIfTheValidatorsOutOfReachAreNoQuorum() {
+        node.progress = Progress.STALLED;
+        node.lose("charlie", "dave");
+        assertThat(node.findings().summary()).isEqualTo("The chain has halted");
+        assertThat(node.findings().all().get(0).members()).containsExactly("charlie", "dave");
+
+        node.syncTarget = Optional.of(900L);
+        assertThat(node.findings().summary()).isEqualTo("No quorum is in reach of this node");
+
+        node.syncTarget = Optional.empty();
+        node.lose("bob");
+        assertThat(node.findings().summary()).isEqualTo("No quorum is in reach of this node");
+        assertThat(node.found("no_quorum", "missing")).contains("cannot tell").doesNotContain("halted");
     }
 
     @Test

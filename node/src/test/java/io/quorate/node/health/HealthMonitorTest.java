@@ -143,10 +143,10 @@ class HealthMonitorTest {
     }
 
     static PeerSummary peer(String name) {
-        return peer(name, PeerSummary.Clones.NONE);
+        return peer(name, 0, PeerSummary.Clones.NONE);
     }
 
-    static PeerSummary peer(String name, PeerSummary.Clones clones) {
+    static PeerSummary peer(String name, long height, PeerSummary.Clones clones) {
         return new PeerSummary(
                 new PeerId("12D3" + name),
                 "somewhere",
@@ -155,7 +155,7 @@ class HealthMonitorTest {
                 Optional.of(name),
                 HealthFixture.key(name),
                 Duration.ZERO,
-                0,
+                height,
                 0,
                 0,
                 0,

@@ -81,7 +81,8 @@ final class JudgedNode {
         return new NodeHealth(
                 replica(),
                 peers.stream()
-                        .map(name -> HealthMonitorTest.peer(name, clones.getOrDefault(name, PeerSummary.Clones.NONE)))
+                        .map(name ->
+                                HealthMonitorTest.peer(name, 6, clones.getOrDefault(name, PeerSummary.Clones.NONE)))
                         .toList(),
                 progress,
                 follows ? Optional.empty() : Optional.of("the reason"),

@@ -7,6 +7,7 @@ import io.quorate.api.rpc.ConsensusAnswers.EqualVotes;
 import io.quorate.api.rpc.ConsensusAnswers.OpenView;
 import io.quorate.api.rpc.ConsensusAnswers.OtherAccount;
 import io.quorate.api.rpc.ConsensusAnswers.Stake;
+import io.quorate.api.rpc.ConsensusAnswers.ToleratedFaults;
 import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.ConsensusAnswers.ViewRange;
@@ -17,7 +18,9 @@ import io.quorate.chain.proto.MembersProto;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.health.Participation;
+import io.quorate.node.health.PendingChanges;
 import io.quorate.node.health.RecentViews.LastVote;
+import io.quorate.node.health.Tolerance;
 import io.quorate.node.health.VoteHistory;
 import io.quorate.node.health.WaitingText;
 import io.quorate.node.rpc.RpcFunction;
@@ -116,13 +119,19 @@ final class ConsensusMethods {
         Optional<Participation> history = participation ? Optional.of(node.participation()) : Optional.empty();
         // consistency.md, Diagnostics
         try (StateSnapshot state = node.blocks().snapshot()) {
-            return validators(snapshot, new ChainQueries(state), new Members(state), history);
+            return validators(snapshot, state, history);
         }
     }
 
-    private Validators validators(
-            ReplicaSnapshot snapshot, ChainQueries queries, Members members, Optional<Participation> history) {
+    private Validators validators(ReplicaSnapshot snapshot, StateSnapshot state, Optional<Participation> history) {
+        ChainQueries queries = new ChainQueries(state);
+        Members members = new Members(state);
         ValidatorSet set = snapshot.epoch().set();
+        Tolerance tolerance = Tolerance.of(
+                set,
+                one -> queries.validatorOf(one.key())
+                        .filter(account -> account.status().isJailed())
+                        .isEmpty());
         Map<PublicKey, Epoch> changes = queries.pendingChanges();
         Map<ValidatorIndex, LastVote> votes = node.recent(0).votes();
         return new Validators(
@@ -149,7 +158,10 @@ final class ConsensusMethods {
                         .map(account ->
                                 new OtherAccount(key(account), named(Stake.of(Optional.of(account), changes), members)))
                         .toList(),
-                history.map(known -> ranges(known.rounds())));
+                history.map(known -> ranges(known.rounds())),
+                Optional.of(PendingChanges.of(
+                        node.chain().configuration(state), node.chain().schemas())),
+                Optional.of(new ToleratedFaults(tolerance.crashes(), tolerance.byzantine())));
     }
 
     private static List<ViewRange> ranges(List<Round> rounds) {

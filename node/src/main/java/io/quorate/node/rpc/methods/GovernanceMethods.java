@@ -81,10 +81,12 @@ record GovernanceMethods(NodeService node, StateReads reads) {
                     .find(id)
                     .orElseThrow(() -> RpcException.notFound(
                             "there is no proposal " + id + ": no owner approves it, or it has expired"));
+            GovernanceProto.Proposal content = proposals.content(id).orElseThrow();
             return new ProposalDetails(
                     reader(state, asOf).line(id, found),
-                    Bytes.of(Encoding.encode(proposals.content(id).orElseThrow())),
-                    asOf);
+                    Bytes.of(Encoding.encode(content)),
+                    asOf,
+                    Optional.of(ProposalText.lines(content)));
         });
     }
 

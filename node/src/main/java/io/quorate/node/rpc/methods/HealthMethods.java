@@ -188,7 +188,12 @@ final class HealthMethods {
     }
 
     private static FindingLine line(Finding finding) {
-        return new FindingLine(finding.label(), finding.code().level(), finding.text(), finding.remedy());
+        return new FindingLine(
+                finding.label(),
+                finding.code().level(),
+                finding.text(),
+                finding.remedy(),
+                Optional.of(finding.members()).filter(names -> !names.isEmpty()));
     }
 
     private NodeReadings readings() {

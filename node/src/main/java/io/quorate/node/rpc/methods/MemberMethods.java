@@ -18,6 +18,7 @@ import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.staking.MemberStake;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.health.StandingText;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
@@ -116,7 +117,8 @@ record MemberMethods(NodeService node, StateReads reads) {
                         : 1
                                 + member.getServiceKeys().getActive()
                                 + member.getInstanceKeys().getActive(),
-                asOf);
+                asOf,
+                MemberStake.account(state, member).map(StandingText::of));
     }
 
     private static KeyLine line(Sender.Active key) {

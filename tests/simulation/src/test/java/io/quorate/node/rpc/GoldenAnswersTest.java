@@ -190,10 +190,15 @@ class GoldenAnswersTest {
         return transcript.lines().filter(line -> !line.isBlank()).toList();
     }
 
-    /** The words of a finding's remedy are for people, and may change in any release (compatibility.md). */
+    /** The words of findings and of their summary are for people, and may change in any release (compatibility.md). */
     private static JsonNode answer(String line) {
         JsonNode answer = RpcHarness.parse(line.replace("<this build>", "\"build\":true"));
-        answer.at("/result/findings").forEach(finding -> ((ObjectNode) finding).put("remedy", finding.has("remedy")));
+        answer.at("/result/findings")
+                .forEach(finding ->
+                        ((ObjectNode) finding).put("text", finding.has("text")).put("remedy", finding.has("remedy")));
+        if (answer.at("/result") instanceof ObjectNode health && health.has("findings")) {
+            health.put("summary", health.has("summary"));
+        }
         return answer;
     }
 

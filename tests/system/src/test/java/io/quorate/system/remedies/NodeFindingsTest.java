@@ -75,7 +75,7 @@ class NodeFindingsTest {
             new Rpc(cluster.start("dave", Map.of("validator", "false"))).awaitStatus("/health", 200);
 
             Cli.succeed("kv put still here --rpc " + cluster.node("dave").rpcUrl());
-            assertThat(awaitFinding(alice, "tolerance")).contains("dave was removed permanently");
+            assertThat(awaitFinding(alice, "tolerance")).contains("dave was slashed and jailed permanently");
             admitReplacement(cluster);
             Await.until(
                     "the end of the finding",

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
+import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.About;
@@ -63,6 +64,13 @@ public record DemoNode(ValidatorProcess process, Terminal terminal) {
                 "being ready for writes",
                 () -> Optional.of(process.client().tryCall("consensus.health", Json.object(), Health.class))
                         .filter(health -> health.ready() && health.finalizing()));
+    }
+
+    /** The current validator set. */
+    Validators validators() throws InterruptedException {
+        return await(
+                "consensus.validators",
+                () -> Optional.of(process.client().tryCall("consensus.validators", Json.object(), Validators.class)));
     }
 
     private Height height() throws RpcErrorException, IOException, InterruptedException {

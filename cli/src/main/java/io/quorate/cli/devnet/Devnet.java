@@ -1,6 +1,8 @@
 package io.quorate.cli.devnet;
 
 import io.quorate.api.genesis.DevelopmentChains;
+import io.quorate.api.rpc.ConsensusAnswers.ToleratedFaults;
+import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.cli.genesis.DevelopmentMembers;
 import io.quorate.cli.genesis.NodeKeySet;
 import io.quorate.cli.options.BasePathOption;
@@ -22,7 +24,6 @@ import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
-import io.quorate.node.health.Tolerance;
 import io.quorate.node.memory.MachineMemory;
 import io.quorate.node.memory.MemoryBudget;
 import io.quorate.protocol.types.ChainId;
@@ -32,6 +33,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -147,7 +150,7 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
             terminal.print("Commands need --rpc " + validators.get(0).rpcUrl() + ", and further nodes --bootnodes "
                     + bootnode());
         }
-        Tolerance tolerance = Tolerance.of(genesis.validators());
+        ToleratedFaults tolerance = tolerance();
         terminal.print("Crash faults tolerated: " + tolerance.crashes() + ". Byzantine faults tolerated: "
                 + tolerance.byzantine() + ". Commands that verify need --chain " + chain);
         if (profiles.isPresent()) {
@@ -158,6 +161,17 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
         }
         terminal.print("");
         return genesis;
+    }
+
+    /** An earlier run may have changed the set, and may have gone on after some of its validators had stopped. */
+    private ToleratedFaults tolerance() throws InterruptedException {
+        List<Validators> sets = new ArrayList<>();
+        for (ValidatorProcess validator : validators) {
+            sets.add(new DemoNode(validator, terminal).validators());
+        }
+        return Collections.max(sets, Comparator.comparing(Validators::epoch))
+                .tolerated()
+                .orElseThrow();
     }
 
     /**
@@ -311,7 +325,7 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
 
     private void delete() {
         try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(java.util.Comparator.reverseOrder()).toList()) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);
             }
         } catch (IOException e) {

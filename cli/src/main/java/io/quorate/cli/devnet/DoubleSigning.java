@@ -1,8 +1,10 @@
 package io.quorate.cli.devnet;
 
+import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.ConsensusAnswers.Faults;
 import io.quorate.api.rpc.ConsensusAnswers.Penalty;
+import io.quorate.api.rpc.ConsensusAnswers.SignedVote;
 import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.chain.module.Encoding;
@@ -25,9 +27,11 @@ import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Signs two conflicting votes with a public development key, sends them to a node as any validator would, and watches
@@ -55,7 +59,7 @@ record DoubleSigning(Genesis genesis, DevelopmentKeys keys, RpcClient client, Co
             long nextAttempt = start;
             boolean detected = false;
             while (System.nanoTime() - start < TIMEOUT.toNanos()) {
-                Faults faults = client.call("consensus.evidence", Faults.class);
+                Faults faults = client.call("consensus.evidence", Json.object().put("proofs", true), Faults.class);
                 Optional<Penalty> penalty =
                         faults.penalties().stream().filter(this::isOwn).findFirst();
                 if (penalty.isPresent()) {
@@ -95,7 +99,8 @@ record DoubleSigning(Genesis genesis, DevelopmentKeys keys, RpcClient client, Co
         PublicKey own = signer().publicKey().address();
         return set.validators().stream()
                 .filter(line -> line.publicKey().address().equals(own))
-                .filter(line -> !line.stake().status().equals(Optional.of(ValidatorStatus.TOMBSTONED.label())))
+                .filter(line -> Stream.of(ValidatorStatus.TOMBSTONED, ValidatorStatus.EXPELLED)
+                        .noneMatch(status -> line.stake().status().equals(Optional.of(status.label()))))
                 .findFirst();
     }
 
@@ -121,9 +126,8 @@ record DoubleSigning(Genesis genesis, DevelopmentKeys keys, RpcClient client, Co
             VoteSubject subject =
                     VoteSubject.notarize(round, new View(round.view().number() - 1), block);
             gossip.send(new Vote(subject, index(set), signer().sign(SigningBytes.of(genesis.chain(), subject))));
-            print.accept("sent      " + keys.id() + "'s vote for block " + block.shortHex() + " in view " + round
-                    + ", to " + receiver);
         }
+        print.accept("sent      two conflicting votes of " + keys.id() + " in view " + round + ", to " + receiver);
         return true;
     }
 
@@ -135,6 +139,11 @@ record DoubleSigning(Genesis genesis, DevelopmentKeys keys, RpcClient client, Co
     private void report(Penalty penalty) {
         print.accept("detected  the evidence of conflicting votes in view " + new Round(penalty.epoch(), penalty.view())
                 + " is final in block " + penalty.height());
+        // The validator's own node may have voted too, and any two conflicting votes are evidence.
+        for (SignedVote vote : penalty.votes().orElse(List.of())) {
+            print.accept("evidence  " + keys.id() + "'s " + vote.kind().verb() + " vote"
+                    + vote.blockId().map(id -> " for block " + id.shortHex()).orElse(""));
+        }
         print.accept("slashed   " + keys.id() + " loses " + penalty.penalty() + " of "
                 + (penalty.penalty().units() + penalty.stakeLeft().units())
                 + " units of stake, and is jailed permanently (tombstoned)");

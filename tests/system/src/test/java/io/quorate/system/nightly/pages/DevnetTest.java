@@ -100,6 +100,35 @@ class DevnetTest {
     }
 
     @Test
+    void startedAgainItShowsThePresentToleranceAndHasTheVotesThatItNamedAsEvidence() throws Exception {
+        String kept = directory.resolve("kept").toString();
+        List<String> named;
+        try (NodeProcess devnet = start("--base-path", kept, "--exit-after-demo")) {
+            Await.until("the end of the demonstration", devnet::toString, () -> !devnet.isAlive());
+            assertThat(devnet.out()).contains("Crash faults tolerated: 1. Byzantine faults tolerated: 1.");
+            named = Pattern.compile("vote for block (\\w+)")
+                    .matcher(devnet.out())
+                    .results()
+                    .map(found -> found.group(1))
+                    .toList();
+        }
+        try (NodeProcess devnet = start("--base-path", kept, "--demo", "none")) {
+            awaitLiveView(devnet);
+            List<String> proven = new Rpc(URI.create(rpc(devnet)).getPort())
+                    .result("consensus.evidence", Map.of("proofs", true))
+                    .at("/penalties/0/votes")
+                    .findValuesAsText("blockId");
+            devnet.requestStop();
+            assertThat(devnet.awaitEnd()).as(devnet.toString()).isEqualTo(TERMINATED);
+
+            assertThat(devnet.out()).contains("Crash faults tolerated: 1. Byzantine faults tolerated: 0.");
+            assertThat(named)
+                    .isNotEmpty()
+                    .isEqualTo(proven.stream().map(id -> id.substring(0, 8)).toList());
+        }
+    }
+
+    @Test
     void aNewcomerApprovesARequestInTheBrowserByThePrintedLink(@TempDir Path scripts) throws Exception {
         BrowserScript.install(scripts);
         Path kept = directory.resolve("kept");

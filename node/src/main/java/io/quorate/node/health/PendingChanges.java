@@ -45,9 +45,11 @@ public final class PendingChanges {
         Epoch next = sets.firstKey().next();
         Stream.concat(parameters(configuration), settings(configuration, schemas))
                 .forEach(text -> changes.found.add(new PendingChange(Optional.of(next), Optional.empty(), text)));
-        sets.tailMap(next)
-                .forEach((epoch, set) ->
-                        changes.compare(sets.get(sets.headMap(epoch).lastKey()), set, epoch));
+        List<Map.Entry<Epoch, ValidatorSet>> steps = List.copyOf(sets.entrySet());
+        for (int at = 1; at < steps.size(); at++) {
+            Map.Entry<Epoch, ValidatorSet> step = steps.get(at);
+            changes.compare(steps.get(at - 1).getValue(), step.getValue(), step.getKey());
+        }
         changes.addDistant();
         return List.copyOf(changes.found);
     }

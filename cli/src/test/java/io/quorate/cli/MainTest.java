@@ -58,8 +58,8 @@ class MainTest {
         genesis new                        | genesis new: no founders specified: pass --member FILE or --development N
         bench --duration soon              | --duration: "soon" is not a valid duration: expected a value such as 250ms, 20s, 5m or 1h
         status --rpc nowhere               | --rpc nowhere: expected a URL such as http://127.0.0.1:9944
-        receipt                            | receipt: specify exactly one of --key, --tx
-        receipt --key a --tx b             | receipt: specify exactly one of --key, --tx
+        receipt                            | receipt: specify exactly one of --key, --tx, --block
+        receipt --key a --tx b             | receipt: specify exactly one of --key, --tx, --block
         receipt --key a --result-only      | --result-only requires --tx
         receipt --tx 12                    | --tx 12: expected 64 hexadecimal digits
         verify no-such-file --chain dev    | no such file: no-such-file

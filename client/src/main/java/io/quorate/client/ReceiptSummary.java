@@ -1,5 +1,7 @@
 package io.quorate.client;
 
+import io.quorate.protocol.types.VotingPower;
+import io.quorate.protocol.receipt.BlockProof;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -38,8 +40,22 @@ public final class ReceiptSummary {
      */
     public static String of(Outcome.Proven proven, ModuleSchemas schemas) {
         BlockHeader block = proven.under();
-        return claim(proven, schemas) + ", as of block " + block.height() + " (" + instant(block.time())
-                + "), finalized by voting power " + proven.signed() + " of " + proven.total();
+        return claim(proven, schemas) + ", as of block " + block.height()
+                + finality(block, proven.signed(), proven.total());
+    }
+
+    /** The same for the proof of a block, which the caller has verified. */
+    public static String of(BlockProof proof) {
+        BlockHeader block = proof.proven();
+        Receipt.Step last = proof.last();
+        int count = block.transactionCount();
+        return "block " + block.height() + " has the id " + block.id() + " and " + (count == 0 ? "no" : count)
+                + (count == 1 ? " transaction" : " transactions")
+                + finality(block, last.set().powerOf(last.certificate().signers()), last.set().total());
+    }
+
+    private static String finality(BlockHeader block, VotingPower signed, VotingPower total) {
+        return " (" + instant(block.time()) + "), finalized by voting power " + signed + " of " + total;
     }
 
     public static ObjectNode members(Outcome.Proven proven, ModuleSchemas schemas) {
@@ -78,6 +94,7 @@ public final class ReceiptSummary {
                     .addAll(ok.results().stream()
                             .map(result -> ProtoJson.ofResult(schemas, result))
                             .toList());
+            new CallDecoder(schemas).caveat(ok).ifPresent(caveat -> out.set("caveat", Json.of(caveat)));
         }
         execution.content().ifPresent(content -> {
             out.put("sender", content.sender().toHex());
@@ -93,7 +110,7 @@ public final class ReceiptSummary {
     public static List<ObjectNode> calls(Transaction content, TransactionResult outcome, ModuleSchemas schemas) {
         List<ObjectNode> calls = new ArrayList<>();
         for (DecodedCall decoded : new CallDecoder(schemas).decode(content, outcome)) {
-            ObjectNode call = Json.of(decoded);
+            ObjectNode call = Json.of(decoded).without("meaning");
             moduleOf(content.operations().get(calls.size())).ifPresent(module -> call.put("module", module));
             calls.add(call);
         }
@@ -156,7 +173,11 @@ public final class ReceiptSummary {
             return "transaction " + failed.transaction() + " failed with " + failed.code() + " (operation "
                     + failed.operation() + ": " + Quoted.of(schemas.message(failed)) + ")";
         }
-        return "transaction " + outcome.transaction() + " was executed and succeeded";
+        return "transaction " + outcome.transaction() + " was executed"
+                + new CallDecoder(schemas)
+                        .caveat(outcome)
+                        .map(caveat -> ": " + caveat.outcome())
+                        .orElse(" and succeeded");
     }
 
     private static Instant instant(BlockTime time) {

@@ -1,5 +1,6 @@
 package io.quorate.api.application;
 
+import io.quorate.api.rpc.CallMeaning;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Message;
 import io.quorate.api.rpc.MethodKind;
@@ -60,6 +61,16 @@ public interface ApplicationLibrary {
      */
     default boolean isOncePerMember(String method, JsonNode parameters) {
         return false;
+    }
+
+    /**
+     * Says what the result of a call of one of the application's modules means; empty for any other module. Without an
+     * answer, the call counts as a success. A module that can refuse a call without failing its transaction needs this.
+     *
+     * @param call absent if only the outcome is needed, or the call is unknown
+     */
+    default Optional<CallMeaning> meaning(Message result, Optional<Message> call) {
+        return Optional.empty();
     }
 
     /** Says what a change of its module's settings means, where the names of the fields do not. */

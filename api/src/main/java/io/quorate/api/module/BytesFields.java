@@ -13,7 +13,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -22,25 +22,25 @@ import java.util.regex.Pattern;
 final class BytesFields {
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\t\\n\\r]]");
 
-    private final UnaryOperator<String> conversion;
+    private final Function<String, JsonNode> conversion;
 
-    private BytesFields(UnaryOperator<String> conversion) {
+    private BytesFields(Function<String, JsonNode> conversion) {
         this.conversion = conversion;
     }
 
     /** A copy of the library's output, with bytes in hex. */
     static JsonNode toHex(Descriptor type, JsonNode json) {
         return new BytesFields(
-                        text -> HexFormat.of().formatHex(Base64.getDecoder().decode(text)))
+                        text -> TextNode.valueOf(HexFormat.of().formatHex(Base64.getDecoder().decode(text))))
                 .message(type, json);
     }
 
-    /** A copy of what {@link #toHex} returns, with bytes as their text if they are one, and else after {@code 0x}. */
+    /** A copy of what {@link #toHex} returns, with bytes as their text if they are one, and else as an object with {@code hex}. */
     static JsonNode toText(Descriptor type, JsonNode json) {
         return new BytesFields(hex -> Utf8Text.of(Bytes.of(HexFormat.of().parseHex(hex)))
-                        .filter(text ->
-                                !text.startsWith("0x") && !CONTROL.matcher(text).find())
-                        .orElse("0x" + hex))
+                        .filter(text -> !CONTROL.matcher(text).find())
+                        .<JsonNode>map(TextNode::valueOf)
+                        .orElseGet(() -> Json.object().put("hex", hex)))
                 .message(type, json);
     }
 
@@ -51,7 +51,7 @@ final class BytesFields {
      */
     static JsonNode toBase64(Descriptor type, JsonNode json) {
         return new BytesFields(text ->
-                        Base64.getEncoder().encodeToString(HexFormat.of().parseHex(text)))
+                        TextNode.valueOf(Base64.getEncoder().encodeToString(HexFormat.of().parseHex(text))))
                 .message(type, json);
     }
 
@@ -103,7 +103,7 @@ final class BytesFields {
             throw new IllegalArgumentException(name + " must be a string");
         }
         try {
-            return TextNode.valueOf(conversion.apply(json.textValue()));
+            return conversion.apply(json.textValue());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(name + " must be hexadecimal digits, two per byte, without 0x", e);
         }

@@ -93,8 +93,8 @@ public final class ProtoJson {
     }
 
     /**
-     * Rewrites the result of {@link #bounded} for people: bytes that are text appear as that, and others in hex after
-     * {@code 0x}. The result cannot be parsed, and its text must be escaped before it is shown.
+     * Rewrites the result of {@link #bounded} for people: bytes that are text appear as that, and others as an
+     * object with the member {@code hex}. The result cannot be parsed, and its text must be escaped before it is shown.
      */
     public static JsonNode withText(Message message, JsonNode json) {
         return BytesFields.toText(message.getDescriptorForType(), json);

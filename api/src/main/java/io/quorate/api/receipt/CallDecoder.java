@@ -1,5 +1,8 @@
 package io.quorate.api.receipt;
 
+import io.quorate.chain.proto.ChainProto;
+import io.quorate.api.rpc.HistoryJson.Caveat;
+import io.quorate.api.rpc.CallMeaning;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.ByteString;
@@ -75,14 +78,38 @@ public final class CallDecoder {
                 call = Optional.of(json(schema.map(ModuleSchema::call), callOf(operation)));
             }
             Optional<JsonNode> result = Optional.empty();
+            Optional<CallMeaning> meaning = Optional.empty();
             if (outcome instanceof TransactionResult.Ok ok
                     && calls.size() < ok.results().size()) {
                 ByteString encoded = resultOf(ok.results().get(calls.size()));
                 result = Optional.of(json(schema.map(ModuleSchema::result), encoded));
+                meaning = schema.flatMap(known -> parse(known.result(), encoded)
+                        .flatMap(parsed -> CallMeanings.of(parsed, parse(known.call(), callOf(operation)))));
             }
-            calls.add(new DecodedCall(name(operation), call, result));
+            calls.add(new DecodedCall(name(operation), call, result, meaning));
         }
         return calls;
+    }
+
+    /** Why "succeeded" would mislead for a transaction that did not fail, if it would. No input makes it throw. */
+    public Optional<Caveat> caveat(TransactionResult outcome) {
+        return outcome instanceof TransactionResult.Ok ok
+                ? CallMeanings.caveat(ok.results().stream()
+                        .map(result -> meaning(result).orElseGet(CallMeaning::success))
+                        .toList())
+                : Optional.empty();
+    }
+
+    private Optional<CallMeaning> meaning(byte[] result) {
+        ChainProto.OperationResult envelope;
+        try {
+            envelope = Result.envelope(result);
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+        return schemas.find(envelope.getModule())
+                .flatMap(schema -> parse(schema.result(), envelope.getResult()))
+                .flatMap(parsed -> CallMeanings.of(parsed, Optional.empty()));
     }
 
     private JsonNode json(Optional<Message> prototype, ByteString encoded) {

@@ -42,7 +42,17 @@ public final class HistoryJson {
             List<String> callNames,
 
             @Doc("why it failed; absent if it succeeded") Optional<CallFailure> failure,
+
+            @Doc("present if the transaction succeeded, but a module refused one of its calls or found it repeated")
+            Optional<Caveat> caveat,
+
             @Doc("the penalties that its evidence caused") List<SlashedValidator> slashed) {}
+
+    public record Caveat(
+            @Doc("the outcomes of the calls, for people") String outcome,
+
+            @Doc("whether the sender did not get what it asked for in some call")
+            boolean refused) {}
 
     public record CallFailure(
             @Doc("index of the failed call, from 0") int operation,
@@ -87,7 +97,10 @@ public final class HistoryJson {
             Optional<JsonNode> call,
 
             @Doc("its result as JSON, or else in hex; absent if the transaction failed")
-            Optional<JsonNode> result) {}
+            Optional<JsonNode> result,
+
+            @Doc("what the result means, if the module's application says so")
+            Optional<CallMeaning> meaning) {}
 
     public record PendingPage(
             @Doc("the matching transactions, oldest first") List<PendingTransaction> transactions,

@@ -1,130 +1,106 @@
-// The page of the latest decisions.
+// The page of decisions: twelve at a time, or the one with a topic.
 
-import { byId, each, html, mark, setText } from "../dom.js";
-import { clip, count, whole, words } from "../format.js";
-import { changes, connection, every, setChainName } from "../main.js";
-import { addPages, offer } from "../pages.js";
-import { quote } from "../text.js";
+import { byId, code, html, link, note, section } from "../dom.js";
+import { whole } from "../format.js";
+import { changes, connection, every, setChainName, showError } from "../main.js";
+import { addBuiltPages, offer } from "../pages.js";
+import { addFinder } from "../search.js";
+import { inline } from "../text.js";
+import { addressOf, card, VOTES, votesSection } from "./card.js";
 
 const DECISIONS = 12;
+const MAX_TOPIC_LENGTH = 128;
 const SLOW_MILLIS = 5_000;
-const MAX_VALUES = 5;
-const MAX_TEXT_LENGTH = 64;
+const INVALID_PARAMS = -32602;
+const STALE = { consistency: "stale" };
 
 let isInUse = false;
 let changesSeen;
-let decisionsAt = -Infinity;
-let decisions = new Map();
+let refreshedAt = -Infinity;
 
-addPages(() =>
-  location.hash === "#decisions" ? { page: "decisions", link: "to-decisions", title: "Decisions" } : undefined,
+/** Decisions are numbered from 1 in the order of opening, so an address keeps showing the same ones. */
+function route() {
+  const found = /^#decisions(?:\?to=([1-9]\d{0,14})|\?(topic=[^&]+(?:&from=\d{1,9})?))?$/.exec(location.hash);
+  if (found === null) return undefined;
+  const query = new URLSearchParams(found[2]);
+  const one = { topic: query.get("topic") ?? undefined, from: Number(query.get("from")) };
+  return { page: "decisions", link: "to-decisions", title: "Decisions", to: found[1] && Number(found[1]), ...one };
+}
+
+const refreshPage = addBuiltPages(
+  route,
+  async (wanted) => ({ sections: await (wanted.topic === undefined ? list(wanted) : single(wanted)) }),
+  showError,
 );
 every(500, refresh, { onAllPages: true });
-addEventListener("hashchange", () => {
-  decisionsAt = -Infinity;
-});
+addFinder(findTopics);
 
 async function refresh() {
-  const isShown = !byId("decisions").hidden;
-  const mayHaveChanged = changes !== changesSeen && (isShown || !isInUse);
+  const mayHaveChanged = changes !== changesSeen && (!byId("decisions").hidden || !isInUse);
   // Deadlines pass without a transaction.
-  if (!mayHaveChanged && performance.now() - decisionsAt < SLOW_MILLIS) return;
+  if (!mayHaveChanged && performance.now() - refreshedAt < SLOW_MILLIS) return;
   changesSeen = changes;
-  decisionsAt = performance.now();
-  const { summary } = await connection.call("system.get_state", {
-    limit: isShown ? DECISIONS : 0,
-    consistency: "stale",
-  });
-  setChainName(summary.chain);
-  isInUse = summary.decisions > 0;
+  refreshedAt = performance.now();
+  const { chain, decisions } = await totals();
+  setChainName(chain);
+  isInUse = decisions > 0;
   offer("to-decisions", isInUse);
-  if (!isShown) return;
-  const details = await Promise.all(
-    summary.latestDecisions.map(async (line) => {
-      const known = decisions.get(line.topic);
-      const same = known && known.status === line.status && known.voteCount === line.voteCount;
-      if (same && line.status !== "OPEN" && known.closedHeight !== undefined) return known;
-      return (await connection.call("system.get_state", { decision: line.topic, limit: 0, consistency: "stale" }))
-        .decision;
-    }),
-  );
-  decisions = new Map(details.map((decision) => [decision.topic, decision]));
-  showDecisions(details, { opened: summary.decisions, decided: summary.decided });
+  await refreshPage();
 }
 
-function showDecisions(decisions, { opened, decided }) {
-  const section = byId("decisions");
-  setText(
-    byId("decisions-note"),
-    opened === 0
-      ? ""
-      : `${whole(opened)} opened, ${whole(decided)} decided${opened > decisions.length ? `; the latest ${decisions.length}` : ""}`,
-  );
-  section.querySelector(".empty").hidden = decisions.length > 0;
-  each(section.querySelector("ul"), decisions, (each) => each.topic, card, fillCard);
+const totals = async () => (await connection.call("system.get_state", { limit: 0, ...STALE })).summary;
+
+/** Undefined if there is none, also if no decision can have such a topic. */
+async function read(topic, offset = 0, limit = 0) {
+  try {
+    return (await connection.find("system.get_state", { decision: topic, offset, limit, ...STALE })).decision;
+  } catch (failure) {
+    if (failure.code !== INVALID_PARAMS) throw failure;
+    return undefined;
+  }
 }
 
-function card() {
-  return html(
-    "li",
-    {},
-    html("h3"),
-    html("p", { class: "status" }),
-    html("ul", { class: "tally" }),
-    html("p", { class: "quiet more" }),
-    html("p", { class: "quiet rules" }),
-  );
+/** The decision with this topic, or else the latest ones whose topics begin with it. */
+async function findTopics(text) {
+  if (text === "" || text.length > MAX_TOPIC_LENGTH || (await totals()).decisions === 0) return [];
+  const exact = await read(text);
+  const { decisions } = exact
+    ? { decisions: [exact] }
+    : await connection.call("system.quorum.list", { prefix: text, limit: DECISIONS, ...STALE });
+  return decisions.map(({ topic }) => ({ href: addressOf(topic), text: `Decision ${topic}` }));
 }
 
-function fillCard(item, decision) {
-  const [title, status, tally, more, rules] = item.children;
-  quote(title, clip(decision.topic, MAX_TEXT_LENGTH), decision.topic);
-  const decidedFor = decision.result;
-  if (decidedFor === undefined) setText(status, words(decision.status));
-  else quote(status, `decided: ${clip(decidedFor, MAX_TEXT_LENGTH)}`, decidedFor);
-  mark(item, "status", decision.status);
-  const all = decision.rules.totalWeight;
-  const values = [...decision.tally].sort((one, other) => other.weight - one.weight);
-  each(
-    tally,
-    values.slice(0, MAX_VALUES),
-    (each) => each.value,
-    bar,
-    (line, { value, weight }) => {
-      const [name, meter, amount] = line.children;
-      quote(name, clip(value, 40), value);
-      meter.max = Math.max(1, all);
-      meter.value = weight;
-      meter.setAttribute("aria-label", `${weight} of ${all}`);
-      mark(line, "won", value === decidedFor ? "yes" : "no");
-      setText(amount, whole(weight));
-    },
+async function list({ to }) {
+  const { decisions: opened, decided } = await totals();
+  if (opened === 0) return [section("Decisions", note("There are no decisions yet."))];
+  const last = Math.min(to ?? opened, opened);
+  const page = await connection.call("system.quorum.list", { after: String(last), limit: DECISIONS, ...STALE });
+  const decisions = await Promise.all(page.decisions.map(({ topic }) => read(topic)));
+  const range =
+    opened > DECISIONS ? ` These are the numbers ${whole(last - decisions.length + 1)} to ${whole(last)}.` : "";
+  const part = section(
+    "Decisions",
+    note(`${whole(opened)} opened, ${whole(decided)} decided.${range}`),
+    html("ul", { class: "cards" }, ...decisions.map(card)),
   );
-  const hidden = values.length - MAX_VALUES;
-  setText(
-    more,
-    hidden > 0 ? `and ${count(hidden, "more value", "more values")}` : values.length === 0 ? noVotes(decision) : "",
+  part.firstChild.append(
+    to === undefined ? "" : link("#decisions", "Newest"),
+    last < opened ? link(`#decisions?to=${last + DECISIONS}`, "Newer") : "",
+    page.next === undefined ? "" : link(`#decisions?to=${page.next}`, "Older"),
   );
-  setText(
-    rules,
-    [
-      `${whole(decision.voteCount)} of ${whole(decision.totalInstances)} voted`,
-      `${words(decision.rules.quorum)} needs ${whole(decision.rules.required)}${decision.rules.totalWeight === decision.totalInstances ? "" : ` of weight ${whole(all)}`}`,
-      decision.rules.ballot === "secret" ? "secret ballot" : "",
-      decision.closedHeight === undefined
-        ? `opened in block ${whole(decision.openedHeight)}`
-        : `closed in block ${whole(decision.closedHeight)}`,
-    ]
-      .filter((part) => part !== "")
-      .join(" · "),
-  );
+  return [part];
 }
 
-function noVotes(decision) {
-  if (decision.pruned) return "votes pruned";
-  return decision.commitCount > 0 ? `${whole(decision.commitCount)} committed, none revealed yet` : "no votes yet";
-}
-
-function bar() {
-  return html("li", {}, html("span", { class: "value" }), html("progress"), html("span", { class: "number" }));
+async function single({ topic, from }) {
+  const decision = await read(topic, from, VOTES);
+  const part = section(
+    "Decision",
+    decision === undefined
+      ? html("p", {}, "No decision has the topic ", code(inline(topic)), ".")
+      : html("ul", { class: "cards single" }, card(decision)),
+  );
+  part.firstChild.append(link("#decisions", "All decisions"));
+  return decision === undefined || decision.pruned || decision.voteCount === 0
+    ? [part]
+    : [part, votesSection(decision, from)];
 }

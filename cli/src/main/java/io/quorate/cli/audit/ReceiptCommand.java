@@ -1,5 +1,7 @@
 package io.quorate.cli.audit;
 
+import io.quorate.protocol.receipt.BlockProof;
+import io.quorate.cli.blocks.BlockCommand;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.cli.options.ExtendedCommand;
 import io.quorate.cli.options.TrustedOption;
@@ -40,7 +42,7 @@ import picocli.CommandLine.Option;
 /** {@code quorate receipt}: fetches a receipt, which proves offline what the network decided. */
 @Command(
         name = "receipt",
-        header = "Fetch a receipt for a key, a transaction or an application's result, to check with quorate verify.",
+        header = "Fetch a receipt for a key, a transaction, a block or an application's result, to check with quorate verify.",
         description = "%nThe node builds the receipt from its latest finalized state. A receipt can also prove that a"
                 + " key does not exist or, with --expiry, that a transaction was not executed. That"
                 + " proof is available from one or two minutes after the expiry until ten minutes after it.%n",
@@ -50,6 +52,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  quorate receipt --key colour > colour.receipt",
             "  quorate receipt --table escrow/holds --key acme/order-1 --out payout.receipt",
+            "  quorate receipt --block 42 --out block.receipt",
             "  quorate receipt --tx ID --out write.receipt",
             "  quorate receipt --tx ID --expiry 2026-11-30T21:00:00Z --out never.receipt"
         })
@@ -112,7 +115,10 @@ public final class ReceiptCommand implements Callable<Integer> {
                 description = "Leave out the transaction's sender and calls. A verifier of version 0.3.0 needs this.")
         private boolean resultOnly;
 
-        About about(List<ReceiptKind> kinds, List<ReceiptKind> chosen) {
+        @Option(names = "--block", paramLabel = "HEIGHT", description = "That the block at this height is final.")
+        private Optional<Long> block = Optional.empty();
+
+        void check(List<ReceiptKind> kinds, List<ReceiptKind> chosen) {
             if (table.isPresent() && key.isEmpty()) {
                 throw OperatorException.usage("--table requires --key");
             }
@@ -123,13 +129,16 @@ public final class ReceiptCommand implements Callable<Integer> {
                 throw OperatorException.usage("--result-only requires --tx");
             }
             if (chosen.size()
-                            + Stream.of(key, transaction)
+                            + Stream.of(key, transaction, block)
                                     .filter(Optional::isPresent)
                                     .count()
                     != 1) {
                 String others = kinds.stream().map(kind -> kind.option() + ", ").collect(Collectors.joining());
-                throw OperatorException.usage("receipt: specify exactly one of " + others + "--key, --tx");
+                throw OperatorException.usage("receipt: specify exactly one of " + others + "--key, --tx, --block");
             }
+        }
+
+        About about(List<ReceiptKind> chosen) {
             if (!chosen.isEmpty()) {
                 return chosen.get(0).about();
             }
@@ -191,7 +200,16 @@ public final class ReceiptCommand implements Callable<Integer> {
 
         Optional<TrustedBlock> trustedBlock = trusted.block();
         List<ReceiptKind> chosen = kinds.stream().filter(ReceiptKind::isChosen).toList();
-        About given = selection.about(kinds, chosen);
+        selection.check(kinds, chosen);
+        if (selection.block.isPresent()) {
+            Height height = BlockCommand.height("--block", selection.block.get());
+            BlockProof proof = BlockReceipt.fetch(node.client(), height, trustedBlock);
+            requireTrusted(trustedBlock.stream().allMatch(block -> block.isIn(proof)));
+            write(BlockReceipt.encode(proof));
+            printAdvice(height, "", trustedBlock);
+            return 0;
+        }
+        About given = selection.about(chosen);
         if (out.isEmpty() && terminal.interactive()) {
             throw OperatorException.usage("a receipt is binary: specify --out FILE, or redirect the output");
         }
@@ -200,27 +218,37 @@ public final class ReceiptCommand implements Callable<Integer> {
         Receipt receipt = consistency
                 .forRead(rpc)
                 .typed("chain.receipt", client -> fetch(client, about, trustedBlock.map(TrustedBlock::height)));
-        if (trustedBlock.isPresent() && !trustedBlock.get().isIn(receipt)) {
+        requireTrusted(trustedBlock.stream().allMatch(block -> block.isIn(receipt)));
+        chosen.forEach(kind -> kind.requireComplete(receipt.claim()));
+        write(StoredForms.encode(receipt));
+        if (out.isPresent() && receipt.claim() instanceof Receipt.Unexecuted unexecuted) {
+            terminal.print("no transaction with this id and expiry "
+                    + Instant.ofEpochMilli(unexecuted.expiry().millis()) + " was executed");
+        }
+        printAdvice(receipt.proven().height(), chosen.isEmpty() ? "" : chosen.get(0).verifyOptions(), trustedBlock);
+        return 0;
+    }
+
+    private static void requireTrusted(boolean isIncluded) {
+        if (!isIncluded) {
             throw OperatorException.failure(
                     "the node's receipt does not include the trusted block: check --trusted; if it is"
                             + " correct, try another node");
         }
-        chosen.forEach(kind -> kind.requireComplete(receipt.claim()));
-        byte[] bytes = StoredForms.encode(receipt);
+    }
+
+    private void write(byte[] bytes) {
         if (out.isEmpty()) {
             new DataStreams(terminal).write(Bytes.of(bytes));
-            return 0;
+            return;
         }
         Path file = out.get();
         FileErrors.explain("cannot write " + file, () -> Draft.replace(file, bytes));
-        if (receipt.claim() instanceof Receipt.Unexecuted unexecuted) {
-            terminal.print("no transaction with this id and expiry "
-                    + Instant.ofEpochMilli(unexecuted.expiry().millis()) + " was executed");
-        }
-        terminal.print("wrote " + file + " as of block " + receipt.proven().height() + ": check it with quorate"
-                + " verify " + file + " --chain GENESIS"
-                + (chosen.isEmpty() ? "" : chosen.get(0).verifyOptions())
-                + trustedBlock.map(block -> " --trusted " + block).orElse(""));
-        return 0;
+    }
+
+    private void printAdvice(Height height, String options, Optional<TrustedBlock> trustedBlock) {
+        out.ifPresent(file -> terminal.print("wrote " + file + " as of block " + height + ": check it with quorate"
+                + " verify " + file + " --chain GENESIS" + options
+                + trustedBlock.map(block -> " --trusted " + block).orElse("")));
     }
 }

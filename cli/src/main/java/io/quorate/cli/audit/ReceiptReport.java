@@ -1,5 +1,7 @@
 package io.quorate.cli.audit;
 
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.receipt.BlockProof;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.text.Quoted;
@@ -28,6 +30,23 @@ public record ReceiptReport(
             return;
         }
         show(outcome);
+    }
+
+    /** Prints what the verified proof of a block says. */
+    void print(BlockProof proof, boolean pinned) {
+        String statement = ReceiptSummary.of(proof);
+        if (!json) {
+            terminal.print("proven: " + statement);
+            printTrust(pinned);
+            return;
+        }
+        ObjectNode result = Json.object()
+                .put("proven", true)
+                .put("statement", statement)
+                .put("kind", "block")
+                .put("transactionCount", proof.proven().transactionCount());
+        putBlocks(result, proof.proven(), proof.last().header());
+        terminal.print(Json.printableIndented(putTrust(result, pinned)));
     }
 
     private void show(Outcome outcome) {
@@ -87,7 +106,11 @@ public record ReceiptReport(
         if (!genesis.scheme().equals(SignatureSchemes.ed25519().id())) {
             terminal.print("signed with " + String.join(" and ", proven.schemes()));
         }
-        if (!proven.pinned()) {
+        printTrust(proven.pinned());
+    }
+
+    private void printTrust(boolean pinned) {
+        if (!pinned) {
             terminal.print("note: " + OfflineVerifier.NO_TRUSTED_BLOCK);
         }
     }
@@ -104,17 +127,25 @@ public record ReceiptReport(
         ObjectNode result = Json.object().put("proven", true).put("statement", ReceiptSummary.of(proven, schemas));
         result.setAll(ReceiptSummary.members(proven, schemas));
         checks.forEach(check -> check.describe(proven, result));
-        result.put("height", proven.under().height().number())
-                .put("blockId", proven.under().id().toString())
-                .put("timeMillis", proven.under().time().millis())
-                .put("certifiedHeight", proven.certified().height().number())
-                .put("certifiedBlockId", proven.certified().id().toString())
-                .put("signedPower", proven.signed().toString())
+        putBlocks(result, proven.under(), proven.certified());
+        result.put("signedPower", proven.signed().toString())
                 .put("totalPower", proven.total().toString())
                 .put("scheme", String.join(",", proven.schemes()))
-                .put("steps", proven.steps())
-                .put("pinned", proven.pinned());
-        if (!proven.pinned()) {
+                .put("steps", proven.steps());
+        return putTrust(result, proven.pinned());
+    }
+
+    private static void putBlocks(ObjectNode result, BlockHeader proven, BlockHeader certified) {
+        result.put("height", proven.height().number())
+                .put("blockId", proven.id().toString())
+                .put("timeMillis", proven.time().millis())
+                .put("certifiedHeight", certified.height().number())
+                .put("certifiedBlockId", certified.id().toString());
+    }
+
+    private static ObjectNode putTrust(ObjectNode result, boolean pinned) {
+        result.put("pinned", pinned);
+        if (!pinned) {
             result.put("note", OfflineVerifier.NO_TRUSTED_BLOCK);
         }
         return result;

@@ -120,7 +120,15 @@ public final class VerifyCommand implements Callable<Integer> {
                 return status.getAsInt();
             }
         }
-        Outcome outcome = new OfflineVerifier(genesis).verify(bytes(file.orElseThrow()), trustedBlock);
+        byte[] content = bytes(file.orElseThrow());
+        if (BlockReceipt.begins(content)) {
+            if (!questions.isEmpty()) {
+                throw OperatorException.failure(
+                        "the file is at most the receipt of a block, which cannot answer " + questions.get(0));
+            }
+            return BlockReceipt.verify(content, trustedBlock, report) ? 0 : 1;
+        }
+        Outcome outcome = new OfflineVerifier(genesis).verify(content, trustedBlock);
         if (outcome instanceof Outcome.Proven proven) {
             checks.forEach(check -> check.admit(proven));
         }

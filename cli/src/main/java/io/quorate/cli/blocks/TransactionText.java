@@ -1,5 +1,8 @@
 package io.quorate.cli.blocks;
 
+import io.quorate.api.text.PrintableText;
+import java.util.Optional;
+import io.quorate.api.rpc.CallMeaning;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.HistoryJson.DecodedCall;
@@ -37,6 +40,9 @@ public final class TransactionText {
                     word(call.name()) + " "
                             + call.call().map(TransactionText::json).orElse("(too long to show)")));
             call.result().ifPresent(result -> lines.add(field("  result", json(result))));
+            call.meaning()
+                    .flatMap(CallMeaning::explanation)
+                    .ifPresent(explanation -> lines.add(field("  meaning", PrintableText.ascii(explanation))));
         }
         if (details.calls().isEmpty()) {
             lines.add(field("calls", details.withheld() ? "withheld: they may disclose a secret early" : "none"));
@@ -54,7 +60,13 @@ public final class TransactionText {
         return row(summary.origin(), summary.callNames()) + "  "
                 + summary.failure()
                         .map(failure -> "failed: " + word(failure.code()))
+                        .or(() -> caveat(summary))
                         .orElse("ok");
+    }
+
+    /** What to say in place of "succeeded", if a module refused a call or found it repeated. */
+    public static Optional<String> caveat(TransactionSummary summary) {
+        return summary.caveat().map(caveat -> PrintableText.ascii(caveat.outcome()));
     }
 
     static String row(TransactionOrigin origin, List<String> calls) {

@@ -148,7 +148,7 @@ public final class TxCommand implements Callable<Integer>, CommandGroup {
         }
         details.ifPresent(known -> Json.of(known).forEachEntry(answer::putIfAbsent));
         if (!node.printed(answer, terminal)) {
-            terminal.show(describe(found));
+            terminal.show(describe(found, details.flatMap(known -> TransactionText.caveat(known.summary()))));
             if (!prefix.isWhole()) {
                 terminal.show(TransactionText.field("id", transaction.toString()));
             }
@@ -208,11 +208,15 @@ public final class TxCommand implements Callable<Integer>, CommandGroup {
     }
 
     static String describe(Submission submission) {
+        return describe(submission, Optional.empty());
+    }
+
+    private static String describe(Submission submission, Optional<String> caveat) {
         if (submission instanceof Submission.Final done) {
             return "EXECUTED: "
                     + (done.result() instanceof TransactionResult.Failed failed
                             ? "failed with " + failed.code()
-                            : "succeeded")
+                            : caveat.orElse("succeeded"))
                     + " in block " + done.height();
         }
         return Status.of(submission) + ": " + Status.of(submission).meaning;

@@ -22,16 +22,17 @@ import { fieldsOf, inline } from "./text.js";
 const BLOCKS = 20;
 const RECENT = 10;
 const PAGE = 50;
+const UNFOLDED_CALLS = 5;
 const LINK = "to-blocks";
 
 /** The list, block or transaction that the address names, if any. */
 function route() {
   const list = /^#blocks(?:\?to=(\d{1,15}))?$/.exec(location.hash);
   if (list !== null) return { page: "blocks", link: LINK, title: "Blocks", to: list[1] && Number(list[1]) };
-  const block = /^#block\/(\d{1,15})(?:\?cursor=(\d+:\d+))?$/.exec(location.hash);
+  const block = /^#block\/(\d{1,15})(?:\?from=(\d{1,9}))?$/.exec(location.hash);
   if (block !== null) {
     const height = Number(block[1]);
-    return { page: "block", link: LINK, title: `Block ${whole(height)}`, height, cursor: block[2] };
+    return { page: "block", link: LINK, title: `Block ${whole(height)}`, height, from: Number(block[2] ?? 0) };
   }
   const id = /^#tx\/([0-9a-fA-F]{64})$/.exec(location.hash)?.[1];
   return id === undefined ? undefined : { page: "transaction", link: LINK, title: `Transaction ${id.slice(0, 8)}`, id };
@@ -55,56 +56,92 @@ export class ChainPages {
   }
 
   async #list({ to }) {
-    const [{ blocks, next }, recent] = await Promise.all([
+    const [page, recent, head] = await Promise.all([
       this.#connection.call("chain.blocks", { limit: BLOCKS, toHeight: to }),
       to === undefined ? this.#connection.call("tx.list", { newestFirst: true, limit: RECENT }) : undefined,
+      this.#connection.call("chain.head"),
     ]);
-    return { sections: [blockList(blocks, to, next), recent ? recentTransactions(recent) : ""] };
+    return { sections: [blockList(page, to, head), recent ? recentTransactions(recent) : ""] };
   }
 
-  async #block(route) {
-    const { title, height, cursor } = route;
+  async #block({ title, height, from }) {
+    const head = await this.#connection.call("chain.head");
+    if (height > head.height) return { sections: [futureSection(title, height, head)] };
     const header = await this.#connection.find("chain.block", { height, limit: 0 });
-    if (header.missing) return { sections: [section(title, note(`The node answers: ${header.missing}.`))] };
+    if (header.missing) return { sections: [section(title, html("p", {}, ...pruned(head)))] };
+    const receipt = receiptOffer(this.#connection, height);
     if (height === 0) {
       const genesis = note("The genesis block has no leader, transactions or certificate.");
-      return { sections: [headerSection(title, header), section("Genesis", genesis)], complete: true };
+      const offer = head.oldestHeight > 1 ? "" : receipt; // only its descendants prove it
+      return { sections: [headerSection(title, header), section("Genesis", genesis, offer)], complete: true };
     }
+    const range = { fromHeight: height, toHeight: height, cursor: `${height}:${from}`, limit: PAGE };
     const [certificate, page] = await Promise.all([
       this.#connection.find("chain.certificate", { height }),
-      this.#connection.find("tx.list", { fromHeight: height, toHeight: height, cursor, limit: PAGE }),
+      this.#connection.find("tx.list", range),
     ]);
     const leader = memberLink(label(certificate.set?.[header.proposer] ?? { index: header.proposer }));
-    const receipt = receiptOffer(this.#connection, header, page.transactions?.[0]);
     return {
       sections: [
         headerSection(title, header, leader),
         certificateSection(certificate, receipt),
-        bodySection(header, page),
+        bodySection(header, page, from, head),
       ],
       complete: !certificate.missing,
     };
   }
 
-  async #transaction(route) {
-    const { title, id } = route;
+  async #transaction({ title, id }) {
     const found = await this.#connection.find("tx.inspect", { id, text: true });
     if (!found.missing) {
       return { sections: transactionSections(title, found, this.#connection), complete: !found.withheld };
     }
-    const { status, height } = await this.#connection.call("tx.get", { id, consistency: "stale" });
-    if (height !== undefined) return { sections: [] }; // it has just become final, and the next refresh shows it
-    const meaning = {
-      PENDING: "It is pending. Its calls appear here when it is final.",
-      EXPIRED: "It expired without being executed.",
-      EXECUTED: "It was executed in a block that this node does not have. An archive node has it.",
-      UNKNOWN: "It is in none of the blocks that this node has. Check the id, or ask an archive node.",
-    };
-    return { sections: [section(title, facts({ Id: code(id), Status: meaning[status] }))] };
+    const [report, head] = await Promise.all([
+      this.#connection.call("tx.get", { id, consistency: "stale" }),
+      this.#connection.call("chain.head"),
+    ]);
+    if (report.height !== undefined) return this.#transaction({ title, id }); // it has just become final
+    return { sections: [section(title, facts({ Id: code(id), Status: html("div", {}, ...status(report, head)) }))] };
   }
 }
 
-function blockList(blocks, to, next) {
+/** A node that began with a snapshot cannot be told from one that has pruned. */
+const pruned = ({ oldestHeight }) => [
+  "This node has pruned or never had the blocks below ",
+  blockLink(oldestHeight),
+  ". An archive node has them.",
+];
+
+/** What the node knows of a transaction that is in none of its blocks. */
+function status({ id, status, reason }, head) {
+  const lacking = head.oldestHeight > 1 ? html("p", {}, ...pruned(head)) : "";
+  switch (status) {
+    case "PENDING":
+      return [tone("open", "Pending"), `: ${reason} in block time. Its calls appear here when it is final.`];
+    case "EXPIRED":
+      return [tone("bad", "Expired"), ": it was not executed, and never will be."];
+    case "EXECUTED":
+      return ["Executed, in a block that this node lacks. Its outcome is unknown here.", lacking];
+    default:
+      return [
+        "Unknown: it is in none of the blocks that this node has. It may be pending at another node, or may have expired. ",
+        "To tell, the node needs its expiry: ",
+        code(`quorate tx ${id} --expiry TIME`),
+        lacking,
+      ];
+  }
+}
+
+function futureSection(title, height, head) {
+  const newest = ["The newest block at this node is ", blockLink(head.height), "."];
+  return section(
+    title,
+    html("p", {}, `Block ${whole(height)} is not final yet. `, ...newest),
+    note("This page shows the block as soon as it is final."),
+  );
+}
+
+function blockList({ blocks, next }, to, head) {
   const transactions = html("span", {}, html("span", { class: "wide" }, "Transactions"));
   transactions.append(html("abbr", { class: "slim", title: "Transactions" }, "Txs"));
   const list = table(["Height", "Id", "Time", "Leader", "Signers", transactions], blocks.map(blockRow));
@@ -112,11 +149,12 @@ function blockList(blocks, to, next) {
     cells[2].className = "wide";
     cells[5].className = "number";
   }
-  const part = section("Blocks", blocks.length === 0 ? note("This node has no final block here.") : list);
+  const end = head.oldestHeight > 1 ? pruned(head) : ["The chain begins with the ", blockLink(0, "genesis block"), "."];
+  const part = section("Blocks", blocks.length === 0 ? "" : list, next === undefined ? note(...end) : "");
   part.id = "recent-blocks";
   part.firstChild.append(
     to === undefined ? "" : link("#blocks", "Newest"),
-    to !== undefined && blocks[0]?.height === to ? link(`#blocks?to=${to + BLOCKS}`, "Newer") : "",
+    to < head.height ? link(`#blocks?to=${Math.max(to, head.oldestHeight - 1) + BLOCKS}`, "Newer") : "",
     next === undefined ? "" : link(`#blocks?to=${next}`, "Older"),
   );
   return part;
@@ -166,18 +204,13 @@ function headerSection(title, header, leader) {
   return part;
 }
 
-/** A receipt is about a transaction or a key, and has the header and the certificate of its block. */
-function receiptOffer(connection, { height }, transaction) {
-  if (transaction === undefined) return "";
+function receiptOffer(connection, height) {
   const file = `block-${height}.receipt`;
   return html(
     "div",
     { class: "receipt" },
-    receiptButton(connection, { tx: transaction.id }, file),
-    note(
-      `It proves this block and the outcome of its transaction ${transaction.id.slice(0, 8)}: `,
-      code(`quorate verify ${file} --chain FILE`),
-    ),
+    receiptButton(connection, { height }, file),
+    note("It proves offline that this block is final: ", code(`quorate verify ${file} --chain FILE`)),
   );
 }
 
@@ -215,14 +248,21 @@ function certificateSection({ missing, height, certifiedHeight, view, signers, s
   );
 }
 
-function bodySection({ height, transactionCount }, { missing, transactions, next }) {
+function bodySection({ height, transactionCount }, { missing, transactions, next }, from, head) {
   if (transactionCount === 0) return section("Transactions", note("This block has none."));
   const title = count(transactionCount, "transaction", "transactions");
-  if (missing) return section(title, note(`The node answers: ${missing}.`));
+  if (missing) return section(title, note("Only the header of this block was kept. ", ...pruned(head)));
   const rows = transactions.map((one) => transactionRow(whole(one.index), one));
-  const more =
-    next === undefined ? [] : [html("a", { href: `#block/${height}?cursor=${next}` }, "Further transactions")];
-  return section(title, table(["Index", "Id", "Member", "Calls and outcome"], rows), ...more);
+  const earlier = Math.max(0, Math.min(from, transactionCount) - PAGE);
+  const pager = html(
+    "p",
+    { class: "pager" },
+    from === 0 ? "" : link(`#block/${height}?from=${earlier}`, "Earlier transactions"),
+    next === undefined ? "" : link(`#block/${height}?from=${from + rows.length}`, "Later transactions"),
+  );
+  if (rows.length === 0) return section(title, note(`It has none from index ${whole(from)} on.`), pager);
+  const list = table(["Index", "Id", "Member", "Calls and outcome"], rows);
+  return pager.childElementCount === 0 ? section(title, list) : section(title, pager, list, pager.cloneNode(true));
 }
 
 function transactionRow(position, transaction) {
@@ -231,9 +271,12 @@ function transactionRow(position, transaction) {
   return tableRow([position, transactionLink(id), wrapping(memberLink(member ?? "–")), calls], id);
 }
 
-function outcome({ failure, slashed }) {
+/** For the caveat of a transaction, or the meaning of one call. */
+const verdict = ({ outcome = "succeeded", refused = false } = {}) => tone(refused ? "bad" : "good", outcome);
+
+function outcome({ failure, caveat, slashed }) {
   return [
-    failure === undefined ? tone("good", "succeeded") : tone("bad", `failed with ${failure.code}`),
+    failure === undefined ? verdict(caveat) : tone("bad", `failed with ${failure.code}`),
     ...slashed.map(({ name, reason, epoch, view, penalty, stakeLeft }) =>
       html(
         "p",
@@ -270,16 +313,37 @@ function transactionSections(title, transaction, connection) {
   );
   if (withheld)
     return [summary, section("Calls", note("They are withheld, because they may disclose a secret early."))];
+  const all = calls.map((call, index) => ({ ...call, title: `Call ${index + 1}: ${call.name}` }));
+  const unfolded = (call) => section(call.title, callFacts(call));
+  if (all.length <= UNFOLDED_CALLS) return [summary, ...all.map(unfolded)];
+  // Among many calls, those that the reader is likely to look for come first.
+  const notable = all.filter(({ meaning }, index) => meaning?.outcome !== undefined || index === failure?.operation);
+  const others = all.filter((call) => !notable.includes(call));
   return [
     summary,
-    ...calls.map(({ name, call, result }, index) =>
-      section(
-        `Call ${index + 1}: ${name}`,
-        facts({
-          Call: call === undefined ? "It is too long to show." : fieldsOf(call),
-          Result: result === undefined ? undefined : fieldsOf(result),
-        }),
-      ),
-    ),
+    ...(notable.length <= UNFOLDED_CALLS
+      ? notable.map(unfolded)
+      : [foldedCalls(notable, "that the module refused or found repeated")]),
+    others.length === 0 ? "" : foldedCalls(others, failure === undefined ? "that succeeded" : "that took no effect"),
   ];
+}
+
+function foldedCalls(calls, which) {
+  const folded = calls.map((call) => {
+    const { outcome, page } = call.meaning ?? {};
+    const about = outcome !== undefined ? verdict(call.meaning) : page && inline(page.title);
+    const line = html("summary", {}, call.title, ...(about ? [" · ", about] : []));
+    return html("details", { class: "call" }, line, callFacts(call));
+  });
+  return section(`${count(calls.length, "call", "calls")} ${which}`, ...folded);
+}
+
+function callFacts({ call, result, meaning }) {
+  const { explanation, page } = meaning ?? {};
+  return facts({
+    Outcome: explanation && html("span", {}, verdict(meaning), `. ${explanation}`),
+    See: page && link(`#${page.address}`, inline(page.title)),
+    Call: call === undefined ? "It is too long to show." : fieldsOf(call),
+    Result: result === undefined ? undefined : fieldsOf(result),
+  });
 }

@@ -3,10 +3,16 @@
 import { html, setText } from "./dom.js";
 import { withState } from "./patch.js";
 
-/** Fetches the receipt that these parameters of chain.receipt name, and saves it. Rejects if the node gives none. */
-export async function saveReceipt(connection, parameters, file) {
+/** The receipt of a block is its proof, as JSON. */
+async function fetchReceipt(connection, parameters) {
+  if ("height" in parameters) return JSON.stringify(await connection.call("chain.proof", parameters));
   const { receipt } = await connection.call("chain.receipt", parameters);
-  const content = Uint8Array.from(receipt.match(/../g), (pair) => parseInt(pair, 16));
+  return Uint8Array.from(receipt.match(/../g), (pair) => parseInt(pair, 16));
+}
+
+/** Saves the receipt that these parameters of chain.receipt or chain.proof name. Rejects if the node gives none. */
+export async function saveReceipt(connection, parameters, file) {
+  const content = await fetchReceipt(connection, parameters);
   const href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
   html("a", { href, download: file }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60_000);

@@ -34,7 +34,12 @@ public record TrustedBlock(Height height, BlockId id) {
 
     /** Whether a receipt contains this block. That alone proves nothing: see {@link ReceiptVerifier}. */
     public boolean isIn(Receipt receipt) {
-        return BlockProof.of(receipt).headers().stream().anyMatch(this::is);
+        return isIn(BlockProof.of(receipt));
+    }
+
+    /** The same for the proof of a block. */
+    public boolean isIn(BlockProof proof) {
+        return proof.headers().stream().anyMatch(this::is);
     }
 
     @Override

@@ -19,9 +19,9 @@ class LinkedCommandsTest extends CommandHelpTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         vote --instance a --decison x --value y | vote: unknown option --decison; did you mean --decision? (see quorate vote --help)
-        receipt                            | receipt: specify exactly one of --log, --request, --decision, --key, --tx
-        receipt --key a --tx b             | receipt: specify exactly one of --log, --request, --decision, --key, --tx
-        receipt --request a --decision b   | receipt: specify exactly one of --log, --request, --decision, --key, --tx
+        receipt                            | receipt: specify exactly one of --log, --request, --decision, --key, --tx, --block
+        receipt --key a --tx b             | receipt: specify exactly one of --log, --request, --decision, --key, --tx, --block
+        receipt --request a --decision b   | receipt: specify exactly one of --log, --request, --decision, --key, --tx, --block
         gate a                             | gate: specify either --policy PIN, which says whose approval counts, or --any-rules to accept the result of a decision
         gate a --any-rules --policy p      | gate: specify either --policy PIN, which says whose approval counts, or --any-rules to accept the result of a decision
         gate a --any-rules --file f        | --file, --path, --subject, --max-age and --accept-older-versions require --policy

@@ -42,16 +42,19 @@ final class TransactionLookup {
         expiries.put(id, expiry);
     }
 
-    /** The expiry of a transaction that was submitted here, or that {@code tx.pending} can list. */
+    /** The expiry of a transaction that was submitted here, or that some call has found in the mempool. */
     Optional<BlockTime> expiry(TransactionId id) {
         BlockTime remembered = expiries.get(id);
         if (remembered != null) {
             return Optional.of(remembered);
         }
-        return node.pending().stream()
+        Optional<BlockTime> pending = node.pending().stream()
                 .filter(transaction -> transaction.id().equals(id))
                 .findFirst()
                 .map(Transaction::expiry);
+        // Whoever was told that it is pending must learn that it has expired, when the mempool has dropped it.
+        pending.ifPresent(expiry -> remember(id, expiry));
+        return pending;
     }
 
     /**

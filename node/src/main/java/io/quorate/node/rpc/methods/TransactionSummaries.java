@@ -51,18 +51,20 @@ final class TransactionSummaries {
 
     TransactionSummary of(FinalTransaction found) {
         Transaction transaction = found.block().transactions().get(found.index());
+        CallDecoder decoder = new CallDecoder(schemas);
         return new TransactionSummary(
                 origin(transaction),
                 found.height(),
                 found.index(),
                 found.block().header().time(),
                 transaction.operations().stream()
-                        .map(new CallDecoder(schemas)::name)
+                        .map(decoder::name)
                         .distinct()
                         .toList(),
                 found.result() instanceof TransactionResult.Failed failed
                         ? Optional.of(new CallFailure(failed.operation(), failed.code(), schemas.message(failed)))
                         : Optional.empty(),
+                decoder.caveat(found.result()),
                 found.result() instanceof TransactionResult.Ok ok && SubmitEvidence.isAloneIn(transaction)
                         ? slashed(ok.results().get(0))
                         : List.of());

@@ -1,5 +1,8 @@
 package io.quorate.apps.decisions.client;
 
+import java.nio.charset.StandardCharsets;
+import java.net.URLEncoder;
+import io.quorate.api.rpc.CallMeaning;
 import com.google.protobuf.Message;
 import io.quorate.api.application.ApplicationLibrary;
 import io.quorate.api.application.EntryKinds;
@@ -33,6 +36,22 @@ public final class DecisionsLibrary implements ApplicationLibrary {
             }
         }
         return accounts;
+    }
+
+    @Override
+    public Optional<CallMeaning> meaning(Message result, Optional<Message> call) {
+        if (!(result instanceof QuorumProto.Result done)) {
+            return Optional.empty();
+        }
+        String topic =
+                switch (done.getKindCase()) {
+                    case VOTED -> done.getVoted().getDecision();
+                    case OPENED -> done.getOpened().getDecision();
+                    case COMMITTED -> done.getCommitted().getDecision();
+                    case PRUNED, KIND_NOT_SET -> done.getPruned();
+                };
+        return Optional.of(CallMeaning.success()
+                .leadingTo("Decision " + topic, "decisions?topic=" + URLEncoder.encode(topic, StandardCharsets.UTF_8)));
     }
 
     @Override

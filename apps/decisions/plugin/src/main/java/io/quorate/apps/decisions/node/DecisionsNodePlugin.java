@@ -94,6 +94,6 @@ public final class DecisionsNodePlugin implements NodePlugin {
 
     @Override
     public Optional<DashboardPart> dashboard() {
-        return Optional.of(DashboardPart.of("decisions", "main.js", "style.css"));
+        return Optional.of(DashboardPart.of("decisions", "main.js", "card.js", "style.css"));
     }
 }

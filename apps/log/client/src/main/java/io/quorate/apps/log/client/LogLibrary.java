@@ -1,5 +1,7 @@
 package io.quorate.apps.log.client;
 
+import com.google.protobuf.Message;
+import io.quorate.api.rpc.CallMeaning;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.application.ApplicationLibrary;
 import io.quorate.api.application.EntryKinds;
@@ -50,6 +52,11 @@ public final class LogLibrary implements ApplicationLibrary {
     public boolean isOncePerMember(String method, JsonNode parameters) {
         return method.equals("log.appendBatch")
                 || (method.equals("log.append") && parameters.path("id").isTextual());
+    }
+
+    @Override
+    public Optional<CallMeaning> meaning(Message result, Optional<Message> call) {
+        return LogMeanings.of(result, call);
     }
 
     @Override

@@ -1,0 +1,67 @@
+package io.quorate.apps.log.client;
+
+import com.google.protobuf.Message;
+import io.quorate.api.rpc.CallMeaning;
+import io.quorate.chain.module.Encoding;
+import io.quorate.modules.proto.LogProto;
+import io.quorate.modules.proto.LogV2Proto;
+import java.util.Optional;
+
+/** Says what the results of the module's calls mean. See log.md. */
+final class LogMeanings {
+    private LogMeanings() {}
+
+    static Optional<CallMeaning> of(Message result, Optional<Message> call) {
+        if (!(result instanceof LogProto.Result || result instanceof LogV2Proto.Result)) {
+            return Optional.empty();
+        }
+        return Optional.of(meaning(
+                upgraded(result, LogV2Proto.Result.getDefaultInstance()),
+                call.map(known -> upgraded(known, LogV2Proto.Call.getDefaultInstance()))
+                        .filter(LogV2Proto.Call::hasAppend)
+                        .map(known -> known.getAppend().getLog())));
+    }
+
+    /** Each message of version 2 extends the one of version 1. */
+    private static <M extends Message> M upgraded(Message message, M prototype) {
+        return Encoding.decodeStrictly(prototype, Encoding.embed(message));
+    }
+
+    private static CallMeaning meaning(LogV2Proto.Result result, Optional<String> log) {
+        return switch (result.getKindCase()) {
+            case APPENDED -> about(CallMeaning.success(), log, result.getAppended());
+            case REPEATED ->
+                about(
+                        CallMeaning.repetition("Nothing was appended: entry " + result.getRepeated()
+                                + " already has this id and data."),
+                        log,
+                        result.getRepeated());
+            case CONFLICT ->
+                about(
+                        CallMeaning.refusal(
+                                "rejected (conflict)",
+                                "Nothing was appended: entry " + result.getConflict()
+                                        + " has this id with other data."),
+                        log,
+                        result.getConflict());
+            case UNMET -> {
+                CallMeaning unmet = CallMeaning.refusal(
+                        "rejected (unmet)",
+                        "Nothing was appended: the entry would have had the index " + result.getUnmet()
+                                + ", and the call demands another.");
+                yield log.map(name -> unmet.leadingTo("Log " + name, "log/" + name))
+                        .orElse(unmet);
+            }
+            case ATTESTED ->
+                result.getAttested() == LogProto.AttestOutcome.DIVERGED
+                        ? CallMeaning.refusal("diverged", "A quorum has attested another state for this entry.")
+                        : CallMeaning.success();
+            case TRIMMED, SHARED, KIND_NOT_SET -> CallMeaning.success();
+        };
+    }
+
+    private static CallMeaning about(CallMeaning meaning, Optional<String> log, long index) {
+        return log.map(name -> meaning.leadingTo("Entry " + index + " of " + name, "log/" + name + "?from=" + index))
+                .orElse(meaning);
+    }
+}

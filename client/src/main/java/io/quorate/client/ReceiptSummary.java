@@ -1,7 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.protocol.types.VotingPower;
-import io.quorate.protocol.receipt.BlockProof;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,12 +13,14 @@ import io.quorate.api.text.Quoted;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.module.Operation;
 import io.quorate.modules.values.StoredValue;
+import io.quorate.protocol.receipt.BlockProof;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
+import io.quorate.protocol.types.VotingPower;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -51,7 +51,10 @@ public final class ReceiptSummary {
         int count = block.transactionCount();
         return "block " + block.height() + " has the id " + block.id() + " and " + (count == 0 ? "no" : count)
                 + (count == 1 ? " transaction" : " transactions")
-                + finality(block, last.set().powerOf(last.certificate().signers()), last.set().total());
+                + finality(
+                        block,
+                        last.set().powerOf(last.certificate().signers()),
+                        last.set().total());
     }
 
     private static String finality(BlockHeader block, VotingPower signed, VotingPower total) {

@@ -1,8 +1,8 @@
 package io.quorate.api.application;
 
-import io.quorate.api.rpc.CallMeaning;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Message;
+import io.quorate.api.rpc.CallMeaning;
 import io.quorate.api.rpc.MethodKind;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.protocol.types.ModuleSpec;

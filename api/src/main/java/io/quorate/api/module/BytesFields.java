@@ -30,8 +30,8 @@ final class BytesFields {
 
     /** A copy of the library's output, with bytes in hex. */
     static JsonNode toHex(Descriptor type, JsonNode json) {
-        return new BytesFields(
-                        text -> TextNode.valueOf(HexFormat.of().formatHex(Base64.getDecoder().decode(text))))
+        return new BytesFields(text -> TextNode.valueOf(
+                        HexFormat.of().formatHex(Base64.getDecoder().decode(text))))
                 .message(type, json);
     }
 
@@ -50,8 +50,8 @@ final class BytesFields {
      * @throws IllegalArgumentException with the field's name, if its bytes are not in hex
      */
     static JsonNode toBase64(Descriptor type, JsonNode json) {
-        return new BytesFields(text ->
-                        TextNode.valueOf(Base64.getEncoder().encodeToString(HexFormat.of().parseHex(text))))
+        return new BytesFields(text -> TextNode.valueOf(
+                        Base64.getEncoder().encodeToString(HexFormat.of().parseHex(text))))
                 .message(type, json);
     }
 

@@ -1,20 +1,20 @@
 package io.quorate.api.receipt;
 
-import io.quorate.chain.proto.ChainProto;
-import io.quorate.api.rpc.HistoryJson.Caveat;
-import io.quorate.api.rpc.CallMeaning;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
 import io.quorate.api.module.ProtoJson;
+import io.quorate.api.rpc.CallMeaning;
+import io.quorate.api.rpc.HistoryJson.Caveat;
 import io.quorate.api.rpc.HistoryJson.DecodedCall;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
+import io.quorate.chain.proto.ChainProto;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.util.ArrayList;

@@ -1,8 +1,7 @@
 package io.quorate.cli.audit;
 
-import io.quorate.protocol.receipt.BlockProof;
-import io.quorate.cli.blocks.BlockCommand;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.cli.blocks.BlockCommand;
 import io.quorate.cli.options.ExtendedCommand;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.CallerNamespace;
@@ -19,6 +18,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.codec.StoredForms;
+import io.quorate.protocol.receipt.BlockProof;
 import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -42,7 +42,8 @@ import picocli.CommandLine.Option;
 /** {@code quorate receipt}: fetches a receipt, which proves offline what the network decided. */
 @Command(
         name = "receipt",
-        header = "Fetch a receipt for a key, a transaction, a block or an application's result, to check with quorate verify.",
+        header =
+                "Fetch a receipt for a key, a transaction, a block or an application's result, to check with quorate verify.",
         description = "%nThe node builds the receipt from its latest finalized state. A receipt can also prove that a"
                 + " key does not exist or, with --expiry, that a transaction was not executed. That"
                 + " proof is available from one or two minutes after the expiry until ten minutes after it.%n",
@@ -225,7 +226,8 @@ public final class ReceiptCommand implements Callable<Integer> {
             terminal.print("no transaction with this id and expiry "
                     + Instant.ofEpochMilli(unexecuted.expiry().millis()) + " was executed");
         }
-        printAdvice(receipt.proven().height(), chosen.isEmpty() ? "" : chosen.get(0).verifyOptions(), trustedBlock);
+        printAdvice(
+                receipt.proven().height(), chosen.isEmpty() ? "" : chosen.get(0).verifyOptions(), trustedBlock);
         return 0;
     }
 

@@ -1,7 +1,5 @@
 package io.quorate.cli.audit;
 
-import io.quorate.protocol.types.BlockHeader;
-import io.quorate.protocol.receipt.BlockProof;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.text.Quoted;
@@ -12,7 +10,9 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.ReceiptSummary;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.protocol.receipt.BlockProof;
 import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;

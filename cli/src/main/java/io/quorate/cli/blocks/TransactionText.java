@@ -1,21 +1,21 @@
 package io.quorate.cli.blocks;
 
-import io.quorate.api.text.PrintableText;
-import java.util.Optional;
-import io.quorate.api.rpc.CallMeaning;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.CallMeaning;
 import io.quorate.api.rpc.HistoryJson.DecodedCall;
 import io.quorate.api.rpc.HistoryJson.SlashedValidator;
 import io.quorate.api.rpc.HistoryJson.TransactionDetails;
 import io.quorate.api.rpc.HistoryJson.TransactionOrigin;
 import io.quorate.api.rpc.HistoryJson.TransactionSummary;
+import io.quorate.api.text.PrintableText;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Describes transactions as a node reports them. The text contains no control characters, whatever the node sent. */

@@ -49,7 +49,8 @@ final class HistoryMethods {
     TransactionDetails inspect(
             @Doc("the transaction's id") TransactionId id,
             @Doc("whether to include the signed bytes") @Values(fallback = "false") boolean signedBytes,
-            @Doc("whether bytes that are text appear as text in the calls, and other bytes as an object with the member hex")
+            @Doc(
+                            "whether bytes that are text appear as text in the calls, and other bytes as an object with the member hex")
                     @Values(fallback = "false")
                     boolean text)
             throws RpcException {

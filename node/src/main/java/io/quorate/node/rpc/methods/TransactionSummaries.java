@@ -57,10 +57,7 @@ final class TransactionSummaries {
                 found.height(),
                 found.index(),
                 found.block().header().time(),
-                transaction.operations().stream()
-                        .map(decoder::name)
-                        .distinct()
-                        .toList(),
+                transaction.operations().stream().map(decoder::name).distinct().toList(),
                 found.result() instanceof TransactionResult.Failed failed
                         ? Optional.of(new CallFailure(failed.operation(), failed.code(), schemas.message(failed)))
                         : Optional.empty(),

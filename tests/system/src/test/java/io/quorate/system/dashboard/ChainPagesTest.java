@@ -2,10 +2,6 @@ package io.quorate.system.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.protocol.types.BlockTime;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Order;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.chain.module.Operation;
@@ -13,13 +9,14 @@ import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.cli.CommandResult;
 import io.quorate.client.TransactionBuilder;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.log.LogCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.runtime.Node;
 import io.quorate.node.runtime.clients.FinalTransaction;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.system.support.BrowserScript;
@@ -38,9 +35,12 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** reading.md: what the dashboard's pages and the commands say of blocks, transactions and decisions of one chain. */
@@ -140,7 +140,12 @@ class ChainPagesTest {
     }
 
     private String blockId(long height) {
-        return alice.node().blocks().header(new Height(height)).orElseThrow().id().toString();
+        return alice.node()
+                .blocks()
+                .header(new Height(height))
+                .orElseThrow()
+                .id()
+                .toString();
     }
 
     @Test
@@ -184,17 +189,22 @@ class ChainPagesTest {
         }
         assertThat(verify(file, "--json").out()).contains("\"kind\" : \"block\"", blockId(emptyBlock));
         assertThat(verify(file, "--log", LOG).status()).isEqualTo(1);
-        assertThat(verify(file, "--trusted", emptyBlock + ":" + blockId(0)).out()).startsWith("REFUSED");
-        assertThat(CommandResult.of("verify", file.toString(), "--chain", "local").out())
+        assertThat(verify(file, "--trusted", emptyBlock + ":" + blockId(0)).out())
+                .startsWith("REFUSED");
+        assertThat(CommandResult.of("verify", file.toString(), "--chain", "local")
+                        .out())
                 .startsWith("REFUSED at check chain");
 
         String trusted = texts.height() + ":" + texts.block().id();
         output("receipt --block " + mixed.height() + " --trusted " + trusted + " --out " + file);
-        assertThat(verify(file, "--trusted", trusted).out()).startsWith("proven").doesNotContain("no trusted block");
+        assertThat(verify(file, "--trusted", trusted).out())
+                .startsWith("proven")
+                .doesNotContain("no trusted block");
 
         output("receipt --block " + mixed.height() + " --out " + file);
         ObjectNode forged = (ObjectNode) Json.read(Files.readAllBytes(file));
-        forged.putArray("descent").add(Bytes.of(texts.block().header().toBytes()).toString());
+        forged.putArray("descent")
+                .add(Bytes.of(texts.block().header().toBytes()).toString());
         for (String content : List.of(forged.toString(), "{}", "{\"steps\":\"00\",\"descent\":[]}", "{")) {
             CommandResult refused = verify(Files.writeString(file, content));
             assertThat(refused.out()).as("%s", refused).startsWith("REFUSED");
@@ -230,7 +240,9 @@ class ChainPagesTest {
         try (BrowserScript script =
                 BrowserScript.start(directory, "chain.js", alice.rpcUrl() + "/", given.toString(), late.toString())) {
             script.awaitRequest("let the chain go on");
-            cluster.await("its expiry passes", () -> System.currentTimeMillis() > doomed.expiry().millis());
+            cluster.await(
+                    "its expiry passes",
+                    () -> System.currentTimeMillis() > doomed.expiry().millis());
             cluster.start("bob");
             cluster.succeed(sent.get(110));
             script.done();
@@ -239,9 +251,10 @@ class ChainPagesTest {
             ClusterNode eve = cluster.start("eve");
             cluster.awaitHeight(alice.head().height());
             Node pruned = eve.node();
-            long uncertified = firstHeight(height -> height > mixed.height().number()
+            long uncertified = firstHeight(height -> height > mixed.height().number() + 2
                     && pruned.blocks().finalization(new Height(height)).isEmpty());
-            pruned.removeOld((int) (pruned.durable().number() - uncertified + 5)).get(1, TimeUnit.MINUTES);
+            pruned.removeOld((int) (pruned.durable().number() - uncertified + 2))
+                    .get(1, TimeUnit.MINUTES);
             Files.writeString(
                     late,
                     Json.object()
@@ -252,16 +265,20 @@ class ChainPagesTest {
             script.done();
             script.awaitSuccess();
         }
-        assertThat(verify(receipt).out()).startsWith("proven: block " + emptyBlock + " has the id " + blockId(emptyBlock));
+        assertThat(verify(receipt).out())
+                .startsWith("proven: block " + emptyBlock + " has the id " + blockId(emptyBlock));
     }
 
     /** A transaction that stays pending while the chain has halted, and that is in no proposal. */
     private Transaction submitTooLate() throws Exception {
-        rpc.await("alice gives up the view", () -> rpc.result("consensus.recent", Map.of("rounds", 1))
-                .findValuesAsText("kind")
-                .contains("nullify"));
+        rpc.await(
+                "alice gives up the view",
+                () -> rpc.result("consensus.recent", Map.of("rounds", 1))
+                        .findValuesAsText("kind")
+                        .contains("nullify"));
         for (int attempt = 0; attempt < 10; attempt++) {
-            Transaction transaction = signed(List.of(KvCalls.put("alice/late", Bytes.ofText("x"))), Duration.ofSeconds(2));
+            Transaction transaction =
+                    signed(List.of(KvCalls.put("alice/late", Bytes.ofText("x"))), Duration.ofSeconds(2));
             var refusal = alice.node().submit(transaction).get(1, TimeUnit.MINUTES);
             refusal.ifPresent(why -> assertThat(why.code()).isEqualTo("EXPIRED"));
             // The mempool soon drops it, and on a busy machine before this call, from which the node learns its expiry.
@@ -302,14 +319,25 @@ class ChainPagesTest {
         vote("alice/a", "lunch", "soup");
         vote("alice/b", "lunch", "soup");
         long hour = alice.head().time().plus(Duration.ofHours(1)).millis();
-        open(Map.of("decision", "secret", "ballot", "secret", "commitDeadlineMillis", hour, "revealDeadlineMillis", hour + 3_600_000));
+        open(Map.of(
+                "decision",
+                "secret",
+                "ballot",
+                "secret",
+                "commitDeadlineMillis",
+                hour,
+                "revealDeadlineMillis",
+                hour + 3_600_000));
         rpc.result(
-                "system.quorum.commit", Map.of("instanceId", "alice/a", "decision", "secret", "commitment", "ab".repeat(32)));
+                "system.quorum.commit",
+                Map.of("instanceId", "alice/a", "decision", "secret", "commitment", "ab".repeat(32)));
         // On a busy machine the deadline can pass before the decision opens.
-        rpc.await("a decision opens just before its deadline", () -> rpc.answer(
-                        "system.quorum.open",
-                        Map.of("decision", "expired", "deadlineMillis", System.currentTimeMillis() + 2_000))
-                .has("result"));
+        rpc.await(
+                "a decision opens just before its deadline",
+                () -> rpc.answer(
+                                "system.quorum.open",
+                                Map.of("decision", "expired", "deadlineMillis", System.currentTimeMillis() + 2_000))
+                        .has("result"));
 
         ObjectNode rules = Json.object();
         for (String topic : List.of("plurality", "supermajority", "groups", "lunch", "secret")) {

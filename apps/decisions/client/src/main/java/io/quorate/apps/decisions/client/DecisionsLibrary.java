@@ -1,15 +1,15 @@
 package io.quorate.apps.decisions.client;
 
-import java.nio.charset.StandardCharsets;
-import java.net.URLEncoder;
-import io.quorate.api.rpc.CallMeaning;
 import com.google.protobuf.Message;
 import io.quorate.api.application.ApplicationLibrary;
 import io.quorate.api.application.EntryKinds;
+import io.quorate.api.rpc.CallMeaning;
 import io.quorate.api.rpc.MethodKind;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.modules.decisions.execution.QuorumModule;
 import io.quorate.modules.proto.QuorumProto;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,13 +43,12 @@ public final class DecisionsLibrary implements ApplicationLibrary {
         if (!(result instanceof QuorumProto.Result done)) {
             return Optional.empty();
         }
-        String topic =
-                switch (done.getKindCase()) {
-                    case VOTED -> done.getVoted().getDecision();
-                    case OPENED -> done.getOpened().getDecision();
-                    case COMMITTED -> done.getCommitted().getDecision();
-                    case PRUNED, KIND_NOT_SET -> done.getPruned();
-                };
+        String topic = switch (done.getKindCase()) {
+            case VOTED -> done.getVoted().getDecision();
+            case OPENED -> done.getOpened().getDecision();
+            case COMMITTED -> done.getCommitted().getDecision();
+            case PRUNED, KIND_NOT_SET -> done.getPruned();
+        };
         return Optional.of(CallMeaning.success()
                 .leadingTo("Decision " + topic, "decisions?topic=" + URLEncoder.encode(topic, StandardCharsets.UTF_8)));
     }

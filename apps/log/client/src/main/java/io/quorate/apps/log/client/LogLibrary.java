@@ -1,11 +1,11 @@
 package io.quorate.apps.log.client;
 
-import com.google.protobuf.Message;
-import io.quorate.api.rpc.CallMeaning;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.Message;
 import io.quorate.api.application.ApplicationLibrary;
 import io.quorate.api.application.EntryKinds;
 import io.quorate.api.application.SettingsDifference;
+import io.quorate.api.rpc.CallMeaning;
 import io.quorate.api.rpc.MethodKind;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Names;

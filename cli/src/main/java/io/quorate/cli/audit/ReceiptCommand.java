@@ -1,7 +1,6 @@
 package io.quorate.cli.audit;
 
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.cli.blocks.BlockCommand;
 import io.quorate.cli.options.ExtendedCommand;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.CallerNamespace;
@@ -120,6 +119,9 @@ public final class ReceiptCommand implements Callable<Integer> {
         private Optional<Long> block = Optional.empty();
 
         void check(List<ReceiptKind> kinds, List<ReceiptKind> chosen) {
+            if (block.orElse(0L) < 0) {
+                throw OperatorException.usage("--block " + block.orElseThrow() + ": a height is at least 0");
+            }
             if (table.isPresent() && key.isEmpty()) {
                 throw OperatorException.usage("--table requires --key");
             }
@@ -203,7 +205,7 @@ public final class ReceiptCommand implements Callable<Integer> {
         List<ReceiptKind> chosen = kinds.stream().filter(ReceiptKind::isChosen).toList();
         selection.check(kinds, chosen);
         if (selection.block.isPresent()) {
-            Height height = BlockCommand.height("--block", selection.block.get());
+            Height height = new Height(selection.block.get());
             BlockProof proof = BlockReceipt.fetch(node.client(), height, trustedBlock);
             requireTrusted(trustedBlock.stream().allMatch(block -> block.isIn(proof)));
             write(BlockReceipt.encode(proof));

@@ -72,7 +72,7 @@ public final class BlockCommand extends ClientCommand<BlockReport> {
                                         .number());
     }
 
-    public static Height height(String option, long number) {
+    static Height height(String option, long number) {
         if (number < 0) {
             throw OperatorException.usage(option + " " + number + ": a height is at least 0");
         }

@@ -1,9 +1,11 @@
 package io.quorate.apps.log.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.Message;
 import io.quorate.api.application.ApplicationLibrary;
 import io.quorate.api.application.EntryKinds;
 import io.quorate.api.application.SettingsDifference;
+import io.quorate.api.rpc.CallMeaning;
 import io.quorate.api.rpc.MethodKind;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Names;
@@ -50,6 +52,11 @@ public final class LogLibrary implements ApplicationLibrary {
     public boolean isOncePerMember(String method, JsonNode parameters) {
         return method.equals("log.appendBatch")
                 || (method.equals("log.append") && parameters.path("id").isTextual());
+    }
+
+    @Override
+    public Optional<CallMeaning> meaning(Message result, Optional<Message> call) {
+        return LogMeanings.of(result, call);
     }
 
     @Override

@@ -29,7 +29,7 @@ type AppendOptions struct {
 
 	IfIndex    int64 // append only if the entry gets this index
 	IfRevision int64 // fail with the code TERMS_CHANGED unless the log's [Terms] have this revision
-	IfExists   bool  // fail with the code NO_SUCH_LOG instead of creating the log; this needs a node of 0.6.0
+	IfExists   bool  // fail with the code NO_SUCH_LOG instead of creating the log
 }
 
 // Appended says where an entry is.
@@ -148,7 +148,6 @@ func partsOf(earlier []part, last written, count int) ([]part, error) {
 func (a *appending) send(
 	ctx context.Context, method string, call params, entries []NewEntry,
 ) ([]*logv2pb.Result, error) {
-	// An older node refuses a parameter that it does not know, so only those that are needed are sent.
 	call["log"] = a.log
 	for name, value := range map[string]int64{"ifIndex": a.IfIndex, "ifRevision": a.IfRevision} {
 		if value != 0 {

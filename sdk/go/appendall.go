@@ -38,7 +38,7 @@ type Outcome struct {
 
 // AppendAll appends entries in their order, and returns an outcome for each, also together with an error. Only after
 // [ErrInvalid] there is none: all entries are checked before any is sent. The options may be nil, and must have neither
-// an ID nor IfIndex. It needs a node of 0.6.0.
+// an ID nor IfIndex.
 //
 // The entries travel in batches, which grow from 256 to 4,096 entries while the node answers quickly. Each is repeated
 // and proven like one call of [Client.Append], and has [Config.Timeout] unless the context has a deadline. A larger

@@ -58,7 +58,7 @@ func TestBatchesGrowAndEachIsProvenByOneReceipt(t *testing.T) {
 	client, node, sizes := sizing(t, always(nil))
 	equal(t, must(client.AppendAll(t.Context(), testLog, numbered(2000), nil))[1999].Index, 2000)
 	equal(t, *sizes, []int{256, 512, 1024, 208})
-	equal(t, node.requests.Load(), 3+2*4) // the first three ask for the member and the chain
+	equal(t, node.requests.Load(), 2+2*4) // the first two ask for the member and the chain
 
 	node.requests.Store(0)
 	equal(t, len(must(take(client.Follow(t.Context(), testLog, Oldest()), 2000))), 2000)

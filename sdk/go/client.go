@@ -150,7 +150,7 @@ func (c *Client) explain(ctx context.Context, n *node, err error) error {
 	return err
 }
 
-// checkChain asks for the node's head, which names the chain even if the node is stale or runs 0.4.0.
+// checkChain asks for the node's head, which names the chain even if the node is stale.
 func (c *Client) checkChain(ctx context.Context, n *node) error {
 	var head struct{ Header hexBytes }
 	err := n.call(ctx, "chain.head", params{}, &head)
@@ -166,14 +166,16 @@ func otherChain(subject string, chain, expected Hash) error {
 		ErrHistoryChanged, subject, chain, expected)
 }
 
-// probe makes a short read, so that nothing is written at a node that is silent, stale or on another chain.
+// probe makes a short read, so that nothing is written at a node that is silent, stale, too old or on another chain.
 func (c *Client) probe(ctx context.Context, n *node) error {
 	var answer struct{ AsOf struct{ ChainID Hash } }
 	if err := n.call(ctx, "chain.upgrade", params{}, &answer); err != nil {
 		return c.explain(ctx, n, err)
 	}
-	if answer.AsOf.ChainID != c.verifier.genesis.chain {
-		return c.checkChain(ctx, n) // a node of 0.4.0 names no chain here
+	if chain := answer.AsOf.ChainID; chain == (Hash{}) {
+		return errors.New("the node is too old for this client: upgrade it to release 0.6.0 or later")
+	} else if chain != c.verifier.genesis.chain {
+		return otherChain("the node", chain, n.chain)
 	}
 	return nil
 }

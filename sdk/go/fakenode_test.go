@@ -49,7 +49,6 @@ func rpcError(code int, reason string) *RPCError {
 	return e
 }
 
-// A fakeNode answers as a node of 0.4.0 does, which names no chain in asOf.
 type fakeNode struct {
 	chain  *fakeChain
 	member string
@@ -117,6 +116,8 @@ func (n *fakeNode) answer(r request) reply {
 	switch {
 	case r.Method == "system.identity":
 		return params{"member": n.member}
+	case r.Method == "chain.upgrade":
+		return params{"asOf": params{"height": c.height, "stale": false, "chainId": c.id}}
 	case r.Method == "chain.head":
 		return params{"header": hexBytes(must(binary.Append(nil, binary.BigEndian, c.header(Hash{}))))}
 	case r.Method == "chain.receipt" && p.Tx != Hash{}:

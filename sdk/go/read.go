@@ -67,28 +67,19 @@ func (c *Client) readLast(ctx context.Context, n *node, log string, count int64,
 		first = max(1, end.Newest-count+1)
 	}
 	if first > 1 {
-		if found, err := c.rangeAt(ctx, n, log, first, limit, 0); trimmedAt(err) == 0 {
+		if found, err := c.rangeAt(ctx, n, log, first, limit, 0); !isTrimmed(err) {
 			return found, err
 		}
 	}
 	// The node must choose the oldest entry, because any that this client names may expire before the request arrives.
-	found, err := c.fetchRange(ctx, n, log, 0, limit, 0)
-	if refusal, ok := errors.AsType[*RPCError](err); !ok || refusal.Data.Parameter != "fromIndex" {
-		return found, err
-	}
-	for ; first != 0; first = trimmedAt(err) { // a node of 0.5.0 demands an index
-		found, err = c.rangeAt(ctx, n, log, first, limit, 0)
-	}
-	return found, err
+	return c.fetchRange(ctx, n, log, 0, limit, 0)
 }
 
-// trimmedAt returns the oldest index if the error of rangeAt proves that an entry was deleted, and otherwise 0.
-func trimmedAt(err error) int64 {
+// isTrimmed reports whether the error of rangeAt proves that an entry was deleted.
+func isTrimmed(err error) bool {
 	ended, _ := err.(final)
-	if trimmed, ok := ended.error.(*TrimmedError); ok {
-		return trimmed.Oldest
-	}
-	return 0
+	_, ok := ended.error.(*TrimmedError)
+	return ok
 }
 
 // rangeAt proves entries at one node. If the node says that the first was deleted, it has to prove that too.
@@ -129,7 +120,7 @@ func (c *Client) fetchRange(
 
 // Find returns the range with just the entry that a member has appended with an id, so that its Receipt proves the
 // entry. It fails with [ErrNotFound] if there is provably none, and with a [*TrimmedError] if the entry was deleted and
-// its id is still known. It needs a node of 0.6.0.
+// its id is still known.
 func (c *Client) Find(ctx context.Context, log, member, id string) (Range, error) {
 	if err := cmp.Or(checkLogName(log), checkMember(member), checkID(id)); err != nil {
 		return Range{}, err
@@ -178,7 +169,7 @@ type Terms struct {
 	KeptUntil time.Time     // if not zero, an earlier and longer retention time keeps new entries until then
 }
 
-// Terms returns the unproven terms of a log. A node of 0.4.0 refuses the call with an [*RPCError].
+// Terms returns the unproven terms of a log.
 func (c *Client) Terms(ctx context.Context, log string) (Terms, error) {
 	if err := checkLogName(log); err != nil {
 		return Terms{}, err

@@ -165,15 +165,6 @@ func TestAReaderGetsTheOldestEntriesAlthoughEachIndexThatItLearnsHasExpired(t *t
 	}
 }
 
-func TestANodeThatDemandsAnIndexIsAskedForTheOneThatItProves(t *testing.T) {
-	chain, refusal := newChain("a", "b", "c"), rpcError(-32602, "")
-	chain.oldest, refusal.Data.Parameter = 3, "fromIndex"
-	node := chain.node("alice", on("chain.receipt", func(_ *fakeNode, r request) reply {
-		return map[bool]reply{true: refusal}[r.Params.FromIndex == 0]
-	}))
-	equal(t, texts(must(connect(t, Config{}, node).Read(t.Context(), testLog, Oldest(), 9)).Entries), "c")
-}
-
 func TestANodeCannotHideTheOldestEntry(t *testing.T) {
 	liar := newChain("a", "b").node("alice", func(n *fakeNode, r request) reply {
 		r.Params.FromIndex = 2

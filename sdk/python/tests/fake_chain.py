@@ -1,4 +1,4 @@
-"""A chain of one validator in memory, whose nodes give real receipts. Like nodes of 0.4.0, they name no chain."""
+"""A chain of one validator in memory, whose nodes give real receipts."""
 
 import json
 import time
@@ -59,6 +59,12 @@ class Chain:
 
     def node(self, member: str = "alice") -> Callable[[str, Json], Json]:
         def answer(method: str, params: Json) -> Json:
+            response = respond(method, params)
+            if "result" in response and method in ("chain.receipt", "chain.upgrade"):
+                response["result"]["asOf"] = {"height": self.height, "stale": False, "chainId": self.genesis.chain_id}
+            return response
+
+        def respond(method: str, params: Json) -> Json:
             if params.get("minHeight", 0) > self.height:
                 return error(STALE)
             match method:

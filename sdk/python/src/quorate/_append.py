@@ -105,7 +105,6 @@ class Appender:
                 raise IdConflictError(call.id, result.conflict)
 
     def _params(self, call: Append) -> dict[str, object]:
-        """An older node refuses a parameter that it does not know, so only those that are needed are sent."""
         params = {"log": self._log, "ifRevision": call.if_revision, "ifExists": self._if_exists}
         return {name: value for name, value in params.items() if value}
 

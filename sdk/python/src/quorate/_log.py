@@ -66,8 +66,8 @@ class Log:
         its own. If the entry is already deleted, the call and its result are proven instead, but not the member. It is
         the node's word that it has sent `if_revision`, and so is every `RpcError`.
 
-        The first append creates an own log, and says so through the logger `quorate`. With `if_exists`, which needs a
-        node of 0.6.0, it fails instead, with an `RpcError` whose reason is `NO_SUCH_LOG`.
+        The first append creates an own log, and says so through the logger `quorate`. With `if_exists`, it fails
+        instead, with an `RpcError` whose reason is `NO_SUCH_LOG`.
 
         Raises:
             IndexMismatchError: the entry would provably not have had the index `if_index`.
@@ -89,7 +89,7 @@ class Log:
         member: str | None = None,
         timeout: float | None = None,
     ) -> list[Outcome]:
-        """Appends pairs of an id and data in their order, and returns an outcome for each. It needs a node of 0.6.0.
+        """Appends pairs of an id and data in their order, and returns an outcome for each.
 
         All entries are checked before any is sent. They then travel in batches, which grow from 256 to 4,096 entries
         while the node answers quickly. Each is repeated and proven like one `append`, within its own `timeout`. A
@@ -129,7 +129,7 @@ class Log:
     def find(self, id: str, *, member: str, timeout: float | None = None) -> LogRange | None:
         """Returns the range with just the entry that `member` has appended with this id. Its `receipt` proves that.
 
-        None means that there is provably no such entry. It needs a node of 0.6.0.
+        None means that there is provably no such entry.
 
         Raises:
             TrimmedError: the entry was deleted, and its id is still known.
@@ -181,7 +181,7 @@ class Log:
         return self._reader.follow(None if last else end.position, end.newest - last + 1)
 
     def terms(self, *, timeout: float | None = None) -> Terms:
-        """Returns the log's bounds, members and retention time, **without proof**. It needs a node of 0.5.0."""
+        """Returns the log's bounds, members and retention time, **without proof**."""
 
         def attempt(node: Endpoint, end: float) -> Terms:
             log = find(node.call("log.get", {"log": self.name}, end), "log")

@@ -154,17 +154,7 @@ class Reader:
         if first > 1:
             with suppress(TrimmedError):
                 return self.prove(node, end, first, limit)
-        try:
-            return self._range(node, end, None, limit)
-        except RpcError as error:
-            if error.data.get("parameter") != "fromIndex":
-                raise
-        # A node of 0.5.0 demands an index.
-        while True:
-            try:
-                return self.prove(node, end, max(1, first), limit)
-            except TrimmedError as trimmed:
-                first = trimmed.oldest
+        return self._range(node, end, None, limit)
 
     def _next_page(self, node: Endpoint, end: float, after: Position, limit: int) -> LogRange:
         page = self.prove(node, end, after.index + 1, limit)

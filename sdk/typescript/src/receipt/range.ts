@@ -34,8 +34,8 @@ export interface LogRange {
   /** The index of the last append; 0 if there was none. */
   newest: bigint;
   entries: LogEntry[];
-  /** In hex. It may be unknown in an unverified read at a node of 0.4.0. */
-  chainId?: string;
+  /** In hex. */
+  chainId: string;
   /** The running hash before the first entry or, if there is none, that of `newest`. An unverified read may lack it. */
   previousHash?: Uint8Array;
 }

@@ -161,7 +161,7 @@ export class Client {
    * Appends entries in their order, and returns an outcome for each. All are checked before any is sent. They then travel
    * in batches of up to 4,096, each of which is proven like one append. Entries of other writers may come between them.
    * No entry gets into the log without all before it, except after a conflict with an append that the node does not know
-   * yet. This needs a node of 0.6.0.
+   * yet.
    * @throws `IncompleteAppendError`, which has the outcomes too
    */
   appendAll(log: string, entries: Iterable<NewEntry>, options: AppendAllOptions = {}): Promise<AppendOutcome[]> {
@@ -187,7 +187,7 @@ export class Client {
     return follow(this.#nodes, log, options);
   }
 
-  /** The bounds, members and retention time of a log, **without proof**. This needs a node of 0.5.0. */
+  /** The bounds, members and retention time of a log, **without proof**. */
   async logTerms(log: string, options: Omit<ReceiptOptions, "pin"> = {}): Promise<LogTerms> {
     requireLogName(log);
     checkOptions(options);
@@ -198,7 +198,7 @@ export class Client {
 
   /**
    * The index of the entry that a member has appended with an id, or nothing. Pass it to {@link readLog} for the entry,
-   * or to {@link receipt} for its receipt. With a genesis, either result is proven. This needs a node of 0.6.0.
+   * or to {@link receipt} for its receipt. With a genesis, either result is proven.
    * @throws `ReceiptRefusedError`
    */
   async findInLog(log: string, id: string, options: FindOptions): Promise<bigint | undefined> {

@@ -2,7 +2,7 @@ import { wellFormed } from "../errors.js";
 import { parsePosition, type LogPosition } from "../position.js";
 import { MAX_RECEIPT_ENTRIES, type LogEntry, type LogRange } from "../receipt/range.js";
 import { checkOptions } from "./check-options.js";
-import { BehindPositionError, RequestError, RpcError, TransportError, TrimmedError } from "./errors.js";
+import { BehindPositionError, RequestError, TransportError, TrimmedError } from "./errors.js";
 import { isMisdirected } from "./failover.js";
 import { BEYOND_THE_END, MAX_READ_ENTRIES, readPage } from "./log-read.js";
 import type { Nodes } from "./nodes.js";
@@ -67,26 +67,9 @@ async function firstPage(read: Read, options: FollowLogOptions): Promise<{ posit
       if (!(error instanceof TrimmedError) || from === "now") throw error;
     }
   }
-  const page = await oldestPage(read);
+  // The node must choose the oldest entry, because any that this client names may expire before the request arrives.
+  const page = await read(undefined, 0);
   return { position: { chainId: page.chainId, index: (page.entries[0]?.index ?? page.oldest) - 1n }, page };
-}
-
-/** The node must choose the oldest entry, because any that this client names may expire before the request arrives. */
-async function oldestPage(read: Read): Promise<LogRange> {
-  try {
-    return await read(undefined, 0);
-  } catch (error) {
-    if (!(error instanceof RpcError && error.data.parameter === "fromIndex")) throw error;
-  }
-  // A node of 0.5.0 demands an index for a receipt.
-  for (let index = 0n; ;) {
-    try {
-      return await read({ index }, 0);
-    } catch (error) {
-      if (!(error instanceof TrimmedError) || error.oldest - 1n <= index) throw error;
-      index = error.oldest - 1n;
-    }
-  }
 }
 
 /** consistency.md, Slow links. Only the timeout of a single entry counts as an outage. */

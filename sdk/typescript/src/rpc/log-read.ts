@@ -60,7 +60,7 @@ function isTrimmed(error: unknown): error is RpcError {
 function believing(query: OpenRangeQuery, after: LogPosition | undefined, options: Options) {
   return async (node: Endpoint): Promise<Page> => {
     try {
-      const page = await callRead(node, query, options, after?.chainId);
+      const page = await callRead(node, query, options);
       requireChain(after, page.chainId, node.url.host);
       return page;
     } catch (error) {
@@ -109,10 +109,10 @@ function verifying(query: OpenRangeQuery, verify: Trust, options: Options) {
   };
 }
 
-function callRead(node: Endpoint, query: OpenRangeQuery, options: Options, assumedChain?: string): Promise<LogRange> {
+function callRead(node: Endpoint, query: OpenRangeQuery, options: Options): Promise<LogRange> {
   const { waitMillis = 0, minHeight, consistency, signal } = options;
   const params = { log: query.log, from: query.fromIndex, limit: query.limit, waitMillis, minHeight, consistency };
-  const result = rangeFor(query, assumedChain);
+  const result = rangeFor(query);
   return exchange({ ...node, lean: true }, { method: "log.read", params, result, waitMillis, signal });
 }
 

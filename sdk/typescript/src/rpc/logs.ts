@@ -105,16 +105,12 @@ const page = openObject({
   newest: uint63,
   entries: list(entry),
   previousHash: optional(runningHash),
-  asOf: optional(openObject({ chainId: optional(hex32) })),
+  asOf: openObject({ chainId: hex32 }),
 });
 
-/**
- * The result of `log.read`. A node that sends other entries counts as failed, so that the next one is asked.
- * @param assumedChain - for a node of 0.4.0, which names none
- */
-export function rangeFor(query: OpenRangeQuery, assumedChain?: string): Shape<LogRange> {
-  return map(page, ({ asOf, entries, ...rest }) => {
-    const chainId = asOf?.chainId ?? assumedChain;
+/** The result of `log.read`. A node that sends other entries counts as failed, so that the next one is asked. */
+export function rangeFor(query: OpenRangeQuery): Shape<LogRange> {
+  return map(page, ({ asOf: { chainId }, entries, ...rest }) => {
     const positioned = entries.map((each) => ({ ...each, position: positionText({ ...each, chainId }) }));
     const range = { ...rest, entries: positioned, chainId };
     if (answers(range, query)) return range;

@@ -65,7 +65,7 @@ export interface AppendOptions extends CallOptions, VerifyOptions {
   ifIndex?: bigint;
   /** Fail with `TERMS_CHANGED` in `data.code` unless the log's terms have this revision, which `log.get` states. */
   ifRevision?: bigint;
-  /** Fail with `NO_SUCH_LOG` in `data.code` instead of creating the log. This needs a node of 0.6.0. */
+  /** Fail with `NO_SUCH_LOG` in `data.code` instead of creating the log. */
   ifExists?: boolean;
 }
 

@@ -14,7 +14,7 @@ import { recencyCheck } from "./recency.js";
 
 /**
  * What a receipt is to prove. `policy` is a pin. With `expiryMillis`, it can prove that a transaction never executed.
- * With `content`, it also proves the sender and calls, but nodes and verifiers of 0.3.0 refuse that.
+ * With `content`, it also proves the sender and calls.
  */
 export type About =
   | { policy: string; request: string }

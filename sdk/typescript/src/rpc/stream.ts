@@ -7,10 +7,10 @@ import { openWebSocket } from "./connection.js";
 import { Diagnosis } from "./diagnosis.js";
 import { TransportError } from "./errors.js";
 import type { Endpoint } from "./nodes.js";
-import { newRequestId, readAnswer, urlOf, writeRequest } from "./transport.js";
+import { newRequestId, readAnswer, requireSupported, urlOf, writeRequest } from "./transport.js";
 
 export type Message =
-  | { kind: "accepted"; chainId?: string }
+  | { kind: "accepted"; chainId: string }
   | { kind: "event"; height: bigint; index: number; event: JsonObject }
   | { kind: "progress"; nextHeight: bigint; height: bigint; stale: boolean };
 
@@ -39,7 +39,7 @@ const incoming: Shape<Message | undefined> = (json, path) => {
   const { method, result } = envelope(json, path);
   if (method === "subscription") return { kind: "event", ...event(json, path).params };
   if (method === "progress") return { kind: "progress", ...progress(json, path).params };
-  return result && { kind: "accepted", ...result };
+  return result && { kind: "accepted", chainId: requireSupported(result.chainId) };
 };
 
 /**
@@ -105,7 +105,7 @@ export async function* stream(endpoint: Endpoint, options: StreamOptions): Async
     expectMessageWithin(PROGRESS_INTERVAL_MILLIS + timeoutMillis);
     try {
       const message = readAnswer(endpoint, data, requestId, incoming);
-      if (message?.kind === "accepted" && message.chainId) checkChain(message.chainId);
+      if (message?.kind === "accepted") checkChain(message.chainId);
       if (message) add(message, data.length);
     } catch (error) {
       end(error);

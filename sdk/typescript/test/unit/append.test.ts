@@ -72,7 +72,7 @@ test("a refusal leaves the outcome unknown only if an earlier node may have sign
   await assert.rejects(lost.append("a"), { outcomeUnknown: true });
 });
 
-test("ifRevision is sent only if it is given, because a node of 0.4.0 refuses it", async (t) => {
+test("ifRevision is sent only if it is given", async (t) => {
   const sent: unknown[] = [];
   const { client } = await node(t, (_, { ifRevision }) => (sent.push(ifRevision), DONE));
   await client.appendLog("acme/orders", "x", { ifRevision: 3n });

@@ -11,7 +11,13 @@ import { answer, error, node, serve } from "../servers.js";
 
 const ENTRY = { dataHex: "", member: "bob", key: "", height: 1, timeMillis: 1, hash: "00".repeat(32) };
 const page = (index: number) => ({
-  result: { log: "@shared", oldest: 1, newest: index, entries: [{ index, ...ENTRY }] },
+  result: {
+    log: "@shared",
+    oldest: 1,
+    newest: index,
+    entries: [{ index, ...ENTRY }],
+    asOf: { stale: false, chainId: "aa".repeat(32) },
+  },
 });
 const follow = (client: Client) => client.followLog("@shared", { fromIndex: 1n, retryMillis: Infinity });
 

@@ -17,7 +17,15 @@ const proof = (name: string) => ({ result: { receipt: named(name).receiptHex } }
 
 function page(newest: number, ...indexes: number[]) {
   const entry = { dataHex: "", member: "bob", key: "", height: 1, timeMillis: 1, hash: "00".repeat(32) };
-  return { result: { log: "@shared", oldest: 1, newest, entries: indexes.map((index) => ({ index, ...entry })) } };
+  return {
+    result: {
+      log: "@shared",
+      oldest: 1,
+      newest,
+      entries: indexes.map((index) => ({ index, ...entry })),
+      asOf: { stale: false, chainId: "aa".repeat(32) },
+    },
+  };
 }
 
 async function read(t: TestContext, vector: string, options: Partial<ReadLogOptions> = {}, ageMillis = 0) {

@@ -10,15 +10,15 @@ const [CHAIN, OTHER] = ["aa".repeat(32), "bb".repeat(32)];
 const hashAt = (index: number, history = "") => toHex(hash(`${history}${index}`));
 const at = (index: number) => `${CHAIN}:${index}:${hashAt(index)}`;
 
-/** A node's log, which a test may change. A node of 0.4.0 is `old`. */
-type Log = { newest: number; oldest?: number; chainId?: string; history?: string; old?: boolean };
+/** A node's log, which a test may change. */
+type Log = { newest: number; oldest?: number; chainId?: string; history?: string };
 
-function page({ newest, oldest = 1, chainId = CHAIN, history, old }: Log, from = oldest) {
-  const asOf = old ? {} : { chainId };
+function page({ newest, oldest = 1, chainId = CHAIN, history }: Log, from = oldest) {
+  const asOf = { stale: false, chainId };
   if (from < oldest) return error(RpcCode.NOT_FOUND, { code: "TRIMMED", oldest, asOf });
   const entry = { index: from, dataHex: "", member: "bob", key: "", height: 1, timeMillis: 1 };
   const entries = from <= newest ? [{ ...entry, hash: hashAt(from, history) }] : [];
-  const previousHash = old || newest < from - 1 ? undefined : hashAt(from - 1, history);
+  const previousHash = newest < from - 1 ? undefined : hashAt(from - 1, history);
   return { result: { log: "@shared", oldest, newest, entries, previousHash, asOf } };
 }
 
@@ -47,9 +47,10 @@ test("a read continues each form of a position, and checks the parts that it has
   assert.deepEqual(await readAfter(t, "9", holding({ newest: 3 })), []);
 });
 
-test("a node of 0.4.0 can be read, and a position keeps the chain that it had", async (t) => {
-  assert.deepEqual(await readAfter(t, "2", holding({ newest: 3, old: true })), [`3:${hashAt(3)}`]);
-  assert.deepEqual(await readAfter(t, at(2), holding({ newest: 3, old: true })), [at(3)]);
+test("a node that is too old is passed over, and else refused", async (t) => {
+  const old: Answer = () => ({ result: { asOf: { height: 1, stale: false } } });
+  assert.deepEqual(await readAfter(t, at(2), old, holding({ newest: 3 })), [at(3)]);
+  await assert.rejects(readAfter(t, at(2), old), /upgrade it/);
 });
 
 for (const [name, answer] of [
@@ -190,12 +191,10 @@ for (const [name, liar] of [
   });
 }
 
-test("a verified follower from the oldest entry refuses a later one, and names an index to a node of 0.5.0", async (t) => {
+test("a verified follower from the oldest entry refuses a later one", async (t) => {
   const first = async (answer: Answer) =>
     (await (await clientOf(t, answer)).followLog("@shared", { from: "oldest", verify }).next()).value?.index;
   await assert.rejects(first(proving("range: the first entry dropped")), { check: "claim" });
-  const refusal = error(RpcCode.INVALID_PARAMS, { parameter: "fromIndex" });
-  assert.equal(await first((method, params) => (params.fromIndex ? proving(ALL)(method, params) : refusal)), 1n);
 });
 
 test("the index of an id is proven, and so is its absence", async (t) => {

@@ -103,8 +103,8 @@ test("a subscription resumes within a block, and yields its events before a lost
   await assert.rejects(events.next(), { kind: "unavailable", message: /1013/ });
 });
 
-test("a subscription resumes on its chain and at a node of 0.4.0, and stops at another chain", async (t) => {
-  const chains = ["aa".repeat(32), undefined, "aa".repeat(32), "bb".repeat(32)];
+test("a subscription resumes on its chain and stops at another chain", async (t) => {
+  const chains = ["aa".repeat(32), "aa".repeat(32), "aa".repeat(32), "bb".repeat(32)];
   let height = 0;
   const subscribed = (socket: WebSocket) => {
     socket.send(JSON.stringify({ result: { chainId: chains[height++] } }));
@@ -118,6 +118,13 @@ test("a subscription resumes on its chain and at a node of 0.4.0, and stops at a
   await assert.rejects(events.next(), HistoryChangedError);
 });
 
+test("a subscription passes over a node that is too old, and else refuses it", async (t) => {
+  const old = await serveEvents(t, (socket) => socket.send('{"result":{"subscription":1}}'));
+  const client = new Client([old.url, (await serveEvents(t, replay)).url]);
+  assert.deepEqual(await take(1, client.subscribe(BLOCKS, { fromHeight: 1n })), ["1.0"]);
+  await assert.rejects(old.client.subscribe(BLOCKS, { fromHeight: 1n }).next(), /upgrade it/);
+});
+
 test("a subscription reports the node's refusal", async (t) => {
   const { client } = await serveEvents(t, (socket) => socket.send('{"error":{"code":-32010,"message":"no"}}'));
   await assert.rejects(client.subscribe(BLOCKS, { fromHeight: 1n }).next(), { code: RpcCode.TOO_MANY_SUBSCRIPTIONS });
@@ -129,7 +136,8 @@ test("a subscription reports a refused handshake", async (t) => {
 });
 
 test("a subscription notices a node that falls silent", async (t) => {
-  const { client } = await serveEvents(t, (socket) => socket.send('{"result":{}}'), { timeoutMillis: 100 });
+  const accepted = JSON.stringify({ result: { chainId: "aa".repeat(32) } });
+  const { client } = await serveEvents(t, (socket) => socket.send(accepted), { timeoutMillis: 100 });
   await assert.rejects(client.subscribe(BLOCKS, { fromHeight: 1n, retryMillis: 0 }).next(), { kind: "timeout" });
 });
 

@@ -82,8 +82,8 @@ public interface About {
 
     /**
      * A transaction with its sender and calls: see {@link Receipt.Execution#content()}. A receipt of the result alone
-     * does not fit. If the node cannot give the content, as one of 0.3.0 cannot, the {@code data("parameter")} of its
-     * error is {@link #PARAMETER}.
+     * does not fit. If the node cannot give the content, the {@code data("parameter")} of its error is
+     * {@link #PARAMETER}.
      */
     record WithContent(OfTransaction transaction) implements About {
         /** The parameter of {@code chain.receipt} that asks for the content. */

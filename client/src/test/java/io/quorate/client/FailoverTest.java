@@ -50,7 +50,8 @@ class FailoverTest {
     private static final String OVERLOADED_CHAIN =
             "'error':{'code':-32001,'data':{'code':'MEMPOOL_FULL','retryAfterMillis':1000}}";
     private static final String VALUE =
-            "'result':{'key':'k','valueHex':'61','owner':'0a','height':2,'asOf':{'height':9,'timeMillis':5,'stale':false}}";
+            "'result':{'key':'k','valueHex':'61','owner':'0a','height':2,'asOf':{'height':9,'timeMillis':5,'stale':false,"
+                    + "'chainId':'" + "0a".repeat(32) + "'}}";
     private static final String LAGS = "'error':{'code':-32012,'message':'lags','data':{'lagging':true}}";
     private static final String LAGS_FOR_WRITE =
             "'error':{'code':-32001,'data':{'code':'OVERLOADED','txId':'a','lagging':true}}";
@@ -196,14 +197,26 @@ class FailoverTest {
     void aConnectionThatResumesFromAPositionStaysOnItsChain(String later) throws Exception {
         String first = "'result':{'asOf':{'chainId':'" + "0a".repeat(32) + "'}}";
         QuorateClient client = QuorateClient.at(
-                node(first, VALUE, later.replace("ID", "0b".repeat(32))).url(),
+                node(first, first, later.replace("ID", "0b".repeat(32))).url(),
                 node(first).url());
         call(client, "kv.watch");
         client.connection().stayOnChain();
 
-        call(client, "kv.watch"); // A node of 0.4.0 names no chain.
+        call(client, "kv.watch");
 
         assertThatThrownBy(() -> call(client, "kv.watch")).isInstanceOf(HistoryChangedException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kv.get", "kv.put"})
+    void aNodeThatIsTooOldIsPassedOverAndElseRefused(String method) throws Exception {
+        String old = serve(call -> "'result':{'asOf':{'height':9,'timeMillis':5,'stale':false}}");
+
+        assertThat(call(QuorateClient.at(old, node(VALUE).url()), method).has("key"))
+                .isTrue();
+        assertThatThrownBy(() -> call(QuorateClient.at(DOWN, old), method))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("upgrade it");
     }
 
     @Test

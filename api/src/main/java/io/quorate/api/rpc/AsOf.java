@@ -5,7 +5,6 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
-import java.util.Optional;
 
 /** The state snapshot that a result was read from. */
 public record AsOf(
@@ -15,12 +14,12 @@ public record AsOf(
         @Doc("whether the block is older than expected of a node in sync with a live chain")
         boolean stale,
 
-        @Doc("the chain; heights and indexes of different chains cannot be compared. A node of 0.4.0 omits it")
-        Optional<ChainId> chainId) {
+        @Doc("the chain; heights and indexes of different chains cannot be compared")
+        ChainId chainId) {
     public static final String DOC = "the state snapshot that was read";
 
     /** The snapshot after a block. */
     public static AsOf of(BlockHeader block, boolean stale) {
-        return new AsOf(block.height(), block.time(), stale, Optional.of(block.chain()));
+        return new AsOf(block.height(), block.time(), stale, block.chain());
     }
 }

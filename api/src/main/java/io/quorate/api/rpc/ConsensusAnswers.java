@@ -318,11 +318,10 @@ public final class ConsensusAnswers {
                             + " omitted if Java does not report it")
             Optional<Long> compilationMillis,
 
-            @Doc("a headline for the findings; omitted by nodes before 0.4.0")
-            Optional<String> summary,
+            @Doc("a headline for the findings") String summary,
 
-            @Doc("what the node has found, most important first; omitted by nodes before 0.4.0")
-            Optional<List<FindingLine>> findings,
+            @Doc("what the node has found, most important first")
+            List<FindingLine> findings,
 
             @Doc("how many more of the voting validators may stop, whichever they are, while blocks still become final;"
                     + " omitted unless this node is finalizing")
@@ -332,7 +331,7 @@ public final class ConsensusAnswers {
                     + " omitted if this node may know only an old set")
             Optional<Integer> toleratedByzantine,
 
-            @Doc("the space on the disk of the database; omitted by a stopped node, and by nodes before 0.6.0")
+            @Doc("the space on the disk of the database; omitted by a stopped node")
             Optional<FreeSpace> diskSpace) {}
 
     public record FreeSpace(

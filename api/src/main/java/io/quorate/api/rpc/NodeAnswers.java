@@ -51,7 +51,7 @@ public final class NodeAnswers {
             @Doc("number of connected peers") int count,
             @Doc("the connected peers") List<Peer> peers,
 
-            @Doc("this node's link to all its peers, once it is measured; omitted by nodes before 0.5.0")
+            @Doc("this node's link to all its peers, once it is measured")
             Optional<Uplink> uplink) {}
 
     public record Uplink(
@@ -95,8 +95,8 @@ public final class NodeAnswers {
                     "the shortest round trip of the last minutes on the TCP connection, if the kernel reports it, as Linux does")
             Optional<Long> roundTripMicros,
 
-            @Doc("bytes that wait in this node to be sent to it; omitted by nodes before 0.5.0")
-            Optional<Long> queuedBytes) {}
+            @Doc("bytes that wait in this node to be sent to it")
+            long queuedBytes) {}
 
     public record Rotated(
             @Doc("the new consensus key") PublicKey publicKey,

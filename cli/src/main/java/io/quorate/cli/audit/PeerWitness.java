@@ -182,7 +182,7 @@ final class PeerWitness implements Witness, KeyOwners.Prover {
         try {
             return callWithRetry("chain.keyOwner", wanted, EncodedReceipt.class).map(answer -> parse(answer::decode));
         } catch (OperatorException e) {
-            // A node of release 0.3.0 lacks the method, and a Byzantine one must not suppress the report.
+            // A Byzantine node must not suppress the report.
             return Optional.empty();
         }
     }

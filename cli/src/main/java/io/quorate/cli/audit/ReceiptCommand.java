@@ -1,6 +1,5 @@
 package io.quorate.cli.audit;
 
-import io.quorate.api.rpc.ErrorCode;
 import io.quorate.cli.options.ExtendedCommand;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.CallerNamespace;
@@ -107,9 +106,7 @@ public final class ReceiptCommand implements Callable<Integer> {
                         + " 1970. Required to prove that it was not executed.")
         private Optional<String> expiry = Optional.empty();
 
-        @Option(
-                names = "--result-only",
-                description = "Leave out the transaction's sender and calls. A verifier of version 0.3.0 needs this.")
+        @Option(names = "--result-only", description = "Leave out the transaction's sender and calls.")
         private boolean resultOnly;
 
         About about(List<ReceiptKind> kinds, List<ReceiptKind> chosen) {
@@ -177,10 +174,9 @@ public final class ReceiptCommand implements Callable<Integer> {
             }
             Receipt receipt = client.receipt(about, from);
             if (receipt.claim() instanceof Receipt.Execution) {
-                String reason = e.code() == ErrorCode.INVALID_PARAMS.number()
-                        ? "ask a node of version 0.4.0 or later"
-                        : RpcClient.describe(e);
-                terminal.messages().show("warning: the receipt lacks the transaction's sender and calls: " + reason);
+                terminal.messages()
+                        .show("warning: the receipt lacks the transaction's sender and calls: "
+                                + RpcClient.describe(e));
             }
             return receipt;
         }

@@ -65,9 +65,7 @@ record BlockReader(RpcClient client) {
         try {
             encoded = client.tryCall("chain.proof", parameters, EncodedProof.class);
         } catch (RpcErrorException e) {
-            String reason = e.code() == ErrorCode.METHOD_NOT_FOUND.number()
-                    ? "the node is too old to prove a block: ask one of version 0.4.0 or later"
-                    : "the node gave no proof: " + e.getMessage();
+            String reason = "the node gave no proof: " + e.getMessage();
             if (e.code() == ErrorCode.STALE.number() && header.height().equals(Height.ZERO)) {
                 reason = "this node has not finalized any block yet: quorate diagnose says why";
             }
@@ -192,14 +190,14 @@ record BlockReader(RpcClient client) {
                 .toList();
     }
 
-    /** Empty if the node is too old for the method, or has only the block's header. */
+    /** Empty if the node has only the block's header. */
     private <T extends Record> Optional<T> ifAvailable(String method, ObjectNode parameters, Class<T> type)
             throws InterruptedException {
         return client.typed(method, node -> {
             try {
                 return Optional.of(node.call(method, parameters, type));
             } catch (RpcErrorException e) {
-                if (e.code() == ErrorCode.NOT_FOUND.number() || e.code() == ErrorCode.METHOD_NOT_FOUND.number()) {
+                if (e.code() == ErrorCode.NOT_FOUND.number()) {
                     return Optional.empty();
                 }
                 throw e;

@@ -68,7 +68,7 @@ public final class BlockText {
             Height height = report.header().height();
             lines.add(
                     report.transactions().isEmpty()
-                            ? "  this node cannot list them: ask an archive node of version 0.4.0 or later"
+                            ? "  this node cannot list them: ask an archive node"
                             : "  and " + more + " more: quorate tx list --from " + height + " --to " + height
                                     + " --limit " + count);
         }

@@ -3,7 +3,6 @@ package io.quorate.cli.keys;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.application.Applications;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.InstanceAnswers.Registered;
 import io.quorate.chain.governance.InstanceKeyRules;
 import io.quorate.chain.module.Names;
@@ -80,10 +79,7 @@ record WritingInstance(RpcClient client, String name, Terminal terminal) {
                 show(answer);
             }
         } catch (RpcErrorException e) {
-            // A node of 0.4.0 does not know the parameter.
-            if (e.code() != ErrorCode.INVALID_PARAMS.number()) {
-                terminal.messages().show("warning: the token may not be able to write yet: " + RpcClient.describe(e));
-            }
+            terminal.messages().show("warning: the token may not be able to write yet: " + RpcClient.describe(e));
         } catch (IOException e) {
             throw client.unreachable(e);
         }

@@ -87,6 +87,6 @@ public record ReceiptTrust(Genesis genesis, Optional<TrustedBlock> trusted) {
     public AsOf asOf(Height height, BlockTime time) {
         Duration expected = Progress.stallTimeout(genesis.parameters().blockInterval());
         boolean stale = System.currentTimeMillis() - time.millis() > expected.toMillis();
-        return new AsOf(height, time, stale, Optional.of(genesis.chain()));
+        return new AsOf(height, time, stale, genesis.chain());
     }
 }

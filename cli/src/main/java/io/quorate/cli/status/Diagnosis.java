@@ -7,7 +7,6 @@ import io.quorate.node.health.FindingCode;
 import io.quorate.node.health.NodeSigning;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Presents a node's findings in a terminal. The node has judged them, so codes of later releases are shown too.
@@ -49,7 +48,7 @@ record Diagnosis(Health health) {
     }
 
     String summary() {
-        return health.summary().orElse(isHealthy() ? "Finalizing blocks" : "This node has a problem");
+        return health.summary();
     }
 
     /** All remedies in one line. */
@@ -85,17 +84,6 @@ record Diagnosis(Health health) {
     }
 
     private List<FindingLine> findings() {
-        return health.findings().orElseGet(this::findingsOfOldNode);
-    }
-
-    private List<FindingLine> findingsOfOldNode() {
-        List<FindingLine> found = new ArrayList<>();
-        health.reason().ifPresent(why -> found.add(new FindingLine("problem", "critical", why, health.remedy())));
-        found.add(new FindingLine(
-                "version",
-                "info",
-                "this node runs release " + health.version() + ", which reports no findings",
-                Optional.of("for details, run quorate diagnose with --json, or use the command of that release")));
-        return found;
+        return health.findings();
     }
 }

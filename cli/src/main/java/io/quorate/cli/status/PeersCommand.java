@@ -96,7 +96,7 @@ public final class PeersCommand extends ClientCommand<Peers> implements CommandG
                             .orElse("-"),
                     bytes(peer.bytesIn()),
                     bytes(peer.bytesOut()),
-                    peer.queuedBytes().map(PeersCommand::bytes).orElse("-"),
+                    bytes(peer.queuedBytes()),
                     peer.penaltyScore(),
                     peer.version().orElse("-"),
                     peer.commit().orElse("-"),

@@ -5,7 +5,6 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.KvAnswers.Deleted;
 import io.quorate.api.rpc.KvAnswers.Written;
 import io.quorate.api.text.Quoted;
-import io.quorate.api.text.Utf8Text;
 import io.quorate.chain.module.Operation;
 import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.rpc.ClientOptions;
@@ -88,11 +87,9 @@ public final class KvCommand implements CommandGroup {
                     "", () -> ifAbsent ? KvCalls.putIfAbsent(name, value) : KvCalls.put(name, value, expected));
             result = written(local.get().perform(put));
         } else {
-            // A node of 0.3.0 knows only the parameters key and value, so the others are sent only if needed.
-            ObjectNode parameters = parameters(key, expected);
-            Optional<String> plain = Utf8Text.of(value);
-            parameters.put(plain.isPresent() ? "value" : "valueHex", plain.orElseGet(value::toString));
-            result = client.call("kv.put", ifAbsent ? parameters.put("ifAbsent", true) : parameters, Written.class);
+            ObjectNode parameters =
+                    parameters(key, expected).put("valueHex", value.toString()).put("ifAbsent", ifAbsent);
+            result = client.call("kv.put", parameters, Written.class);
         }
         if (!node.printed(result, terminal)) {
             terminal.show((result.created() ? "created " : "changed ") + Quoted.of(result.key()) + " in block "

@@ -2,7 +2,6 @@ package io.quorate.cli.transactions;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.HistoryJson.TransactionDetails;
 import io.quorate.api.text.Durations;
 import io.quorate.cli.audit.ReceiptCommand;
@@ -157,25 +156,13 @@ public final class TxCommand implements Callable<Integer>, CommandGroup {
         return Status.of(found).exitStatus;
     }
 
-    /** Scripts rely on the exit status, so a node that gives no details, such as an older one, must not change it. */
+    /** Scripts rely on the exit status, so a node that gives no details must not change it. */
     private Optional<TransactionDetails> inspect(RpcClient client, TransactionId transaction)
             throws InterruptedException {
         try {
-            ObjectNode parameters = Json.object().put("id", transaction.toString());
-            return Optional.of(client.typed("tx.inspect", typed -> {
-                try {
-                    return typed.call(
-                            "tx.inspect",
-                            node.isJson() ? parameters : parameters.deepCopy().put("text", true),
-                            TransactionDetails.class);
-                } catch (RpcErrorException e) {
-                    // A node of 0.5.0 shows all bytes in hexadecimal.
-                    if (e.code() != ErrorCode.INVALID_PARAMS.number()) {
-                        throw e;
-                    }
-                    return typed.call("tx.inspect", parameters, TransactionDetails.class);
-                }
-            }));
+            ObjectNode parameters =
+                    Json.object().put("id", transaction.toString()).put("text", !node.isJson());
+            return Optional.of(client.call("tx.inspect", parameters, TransactionDetails.class));
         } catch (OperatorException e) {
             terminal.messages().show("note: the node did not give the transaction's calls: " + e.getMessage());
             return Optional.empty();

@@ -142,7 +142,7 @@ public final class ValidatorCommand implements CommandGroup {
         Health health = node.call("consensus.health", Health.class);
         boolean isReady = health.finalizing()
                 && node.call("system.identity", Identity.class).member().equals(Optional.of(member))
-                && health.findings().orElse(List.of()).stream()
+                && health.findings().stream()
                         .anyMatch(finding -> Stream.of(FindingCode.NOT_JOINED, FindingCode.LEFT, FindingCode.JAILED)
                                 .anyMatch(code -> code.label().equals(finding.code())));
         QuorumOutlook now = QuorumOutlook.of(node.call("consensus.validators", Validators.class), health);

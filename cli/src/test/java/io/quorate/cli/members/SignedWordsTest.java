@@ -20,6 +20,7 @@ import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,6 +160,6 @@ class SignedWordsTest {
                 new ProposalLine(
                         id, ProposalLine.OPEN, 0, List.of("harmless"), List.of(), Optional.empty(), Optional.empty()),
                 Bytes.of(Encoding.encode(content)),
-                new AsOf(Height.ZERO, new BlockTime(0), false, Optional.empty()));
+                new AsOf(Height.ZERO, new BlockTime(0), false, new ChainId(id)));
     }
 }

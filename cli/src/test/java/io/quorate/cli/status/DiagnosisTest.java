@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.cli.PartialAnswers;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What is found is tested in the node, by {@code FindingsTest}. */
@@ -65,16 +64,6 @@ class DiagnosisTest {
 
         health.put("healthy", true).put("signing", "SIGNING").put("finalizing", false);
         assertThat(diagnosis().isHealthy()).isFalse();
-    }
-
-    @Test
-    void aNodeWithoutFindingsIsShownWithItsReasonAndIsNotSaidToNeedNothing() {
-        health.remove(List.of("findings", "summary"));
-        health.put("version", "0.3.0").put("healthy", false).put("reason", "it is stuck");
-
-        assertThat(String.join("\n", diagnosis().lines()))
-                .contains("has a problem", "it is stuck", "release 0.3.0, which reports no findings")
-                .doesNotContain("nothing");
     }
 
     @Test

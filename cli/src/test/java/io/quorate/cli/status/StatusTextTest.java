@@ -105,13 +105,6 @@ class StatusTextTest {
     }
 
     @Test
-    void aNodeThatIsNotHealthySaysWhy() {
-        health.put("reason", "this node is left behind at height 1");
-
-        assertThat(lines()).contains("critical    problem     this node is left behind at height 1");
-    }
-
-    @Test
     void anArmedHaltHeightIsShown() {
         assertThat(lines()).noneMatch(line -> line.startsWith("halt"));
 

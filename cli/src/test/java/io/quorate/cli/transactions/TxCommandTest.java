@@ -42,10 +42,10 @@ class TxCommandTest {
     }
 
     @Test
-    void aNodeThatIsTooOldToGiveTheCallsStillGivesTheStatus() throws IOException {
+    void aNodeThatDoesNotGiveTheCallsStillGivesTheStatus() throws IOException {
         CommandResult shown = awaitWith(
                 status("EXECUTED").replace("}}", ",\"height\":7,\"receipt\":{\"ok\":true,\"results\":[]}}}"),
-                "{\"error\":{\"code\":-32601,\"message\":\"no such method\"}}");
+                "{\"error\":{\"code\":-32003,\"message\":\"pruned\"}}");
 
         assertThat(shown.status()).as(shown.err()).isZero();
         assertThat(shown.out()).isEqualTo("EXECUTED: succeeded in block 7\n");

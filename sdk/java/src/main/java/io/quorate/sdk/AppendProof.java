@@ -4,9 +4,9 @@ import io.quorate.api.text.Quoted;
 import io.quorate.apps.log.client.AboutLog;
 import io.quorate.apps.log.client.AppendConditions;
 import io.quorate.apps.log.client.LogAnswers;
+import io.quorate.apps.log.client.LogClient;
 import io.quorate.apps.log.client.LogEntry;
 import io.quorate.apps.log.client.NewEntry;
-import io.quorate.apps.log.client.OldestEntry;
 import io.quorate.apps.log.client.PageSize;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.UnprovenException;
@@ -84,7 +84,7 @@ final class AppendProof {
                     .entries();
         } catch (RpcErrorException e) {
             Collection<Claim> deleted =
-                    claims.headMap(OldestEntry.after(first, e)).values();
+                    claims.headMap(LogClient.oldestAfter(first, e)).values();
             proveByTransactions(deleted, ifIndex);
             deleted.clear();
             return;

@@ -9,7 +9,6 @@ import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.application.Applications;
 import io.quorate.api.json.Json;
 import io.quorate.apps.log.client.AboutLog;
-import io.quorate.apps.log.client.OldestEntry;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.log.LogCalls;
@@ -122,20 +121,5 @@ class UnprovenWordTest {
         assertThatThrownBy(() -> reader(QuorateClient.at(liar, node(call -> error(-32602))))
                         .prove(about))
                 .isInstanceOf(RpcErrorException.class);
-    }
-
-    @Test
-    void theSearchForTheOldestEntryEnds() {
-        OldestEntry.Request<Long> trimmedUpToAThousand = index -> {
-            if (index.isEmpty()) {
-                throw new RpcErrorException(-32602, "missing", Json.object().put("parameter", "fromIndex"));
-            }
-            if (index.get() < 1_000) {
-                throw new RpcErrorException(-32003, "trimmed", Json.object().put("oldest", index.get() + 1));
-            }
-            return index.get();
-        };
-
-        assertThatThrownBy(() -> OldestEntry.read(trimmedUpToAThousand)).hasMessageContaining("trimmed");
     }
 }

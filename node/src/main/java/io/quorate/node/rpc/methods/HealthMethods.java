@@ -178,8 +178,8 @@ final class HealthMethods {
                 snapshot.syncTarget(),
                 snapshot.haltHeight(),
                 node.compilationTime().map(Duration::toMillis),
-                Optional.of(findings.summary()),
-                Optional.of(findings.all().stream().map(HealthMethods::line).toList()),
+                findings.summary(),
+                findings.all().stream().map(HealthMethods::line).toList(),
                 tolerance.crashes(),
                 tolerance.byzantine(),
                 node.diskSpace()

@@ -20,7 +20,6 @@ import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.sending.UplinkGauge;
 import io.quorate.protocol.types.PeerId;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -82,6 +81,6 @@ final class PeerMethods {
                 peer.bytesOut(),
                 peer.penaltyScore(),
                 peer.roundTrip().map(TimeUnit.MICROSECONDS::convert),
-                Optional.of(peer.queuedBytes()));
+                peer.queuedBytes());
     }
 }

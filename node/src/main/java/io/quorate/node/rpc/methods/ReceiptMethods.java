@@ -86,7 +86,7 @@ final class ReceiptMethods {
         List<Parameter> parameters = new ArrayList<>(method.parameters());
         StringBuilder text = new StringBuilder(method.description());
         for (ClaimKind<?> kind : kinds) {
-            // "content" stays last, so that the applications' parameters keep the positions that they have in 0.3.0.
+            // "content" stays last, because callers may pass the applications' parameters by position.
             parameters.addAll(kind.leading() ? 0 : parameters.size() - 1, kind.parameters());
             text.append(' ').append(kind.description());
         }
@@ -117,9 +117,7 @@ final class ReceiptMethods {
                     Optional<Height> from,
             ReadOptions options,
             @Doc("the table that contains key, as module/table") Optional<String> table,
-            @Doc("with tx, whether to prove the sender and calls too; verifiers of 0.3.0 refuse such a receipt")
-                    @Values(fallback = "false")
-                    boolean content,
+            @Doc("with tx, whether to prove the sender and calls too") @Values(fallback = "false") boolean content,
             Arguments call)
             throws RpcException {
         if (table.isPresent()) {
@@ -233,7 +231,7 @@ final class ReceiptMethods {
         return transaction;
     }
 
-    /** Names the parameter, as a node of 0.3.0 does that does not know it, so that callers can treat both alike. */
+    /** Names the parameter, so that callers know to ask again without it. */
     private static RpcException noContent(String code, String reason) {
         return RpcError.of(ErrorCode.NOT_FOUND, reason + ": only a receipt without content is available")
                 .with("code", code)

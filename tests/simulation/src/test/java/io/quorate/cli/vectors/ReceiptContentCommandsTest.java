@@ -18,8 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** verifying.md, What a transaction said. */
 class ReceiptContentCommandsTest {
@@ -90,13 +88,12 @@ class ReceiptContentCommandsTest {
         assertThat(file()).hasBinaryContent(StoredForms.encode(PLAIN));
     }
 
-    @ParameterizedTest
-    @CsvSource({"-32602, version 0.4.0", "-32003, not ? yet"})
-    void aNodeThatRefusesTheContentGivesTheResultWithAWarning(int code, String reason) throws IOException {
-        CommandResult result = fetch(PLAIN, refusal(code), false);
+    @Test
+    void aNodeThatRefusesTheContentGivesTheResultWithAWarning() throws IOException {
+        CommandResult result = fetch(PLAIN, refusal(-32003), false);
 
         assertThat(result.status()).isZero();
-        assertThat(result.err()).contains("warning: the receipt lacks", reason);
+        assertThat(result.err()).contains("warning: the receipt lacks", "not ? yet");
         assertThat(file()).hasBinaryContent(StoredForms.encode(PLAIN));
     }
 

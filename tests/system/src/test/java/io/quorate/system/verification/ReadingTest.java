@@ -243,18 +243,6 @@ class ReadingTest {
     }
 
     @Test
-    void anOlderNodeShowsABlockButCannotProveIt() {
-        for (String method : List.of("chain.proof", "tx.list")) {
-            proxy.answer(method, "{\"error\":{\"code\":-32601,\"message\":\"no such method\"}}");
-        }
-        proxy.change("chain.certificate", certificate -> certificate.without("set"));
-
-        assertThat(output("block " + written.height()))
-                .contains("signed by     #0", "cannot list them", "NOT VERIFIED");
-        assertThat(refusal(verifying(written.height()))).contains("is not verified", "too old");
-    }
-
-    @Test
     void transactionsAreListedInPagesAndShownAlsoIfTheyFailed() throws Exception {
         assertThat(output("tx list --member erin"))
                 .contains("erin  staking.join  ok")

@@ -63,7 +63,7 @@ record AdapterAccessCheck(RpcClient node, String log) {
         } catch (RpcErrorException unknown) {
             return;
         }
-        // There are none for a caller without a token, and at a node of release 0.4.0.
+        // There are none for a caller without a token.
         if (scopes.isEmpty() || scopes.contains("admin")) {
             return;
         }

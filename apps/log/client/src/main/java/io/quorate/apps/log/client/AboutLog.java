@@ -18,7 +18,7 @@ import java.util.Optional;
  * entries than the limit, but has none only if it proves that the log ends before that index.
  *
  * @param log the full name
- * @param from at least 1; empty for the oldest entry that the log has in the proven block, which needs a node of 0.6.0
+ * @param from at least 1; empty for the oldest entry that the log has in the proven block
  * @param limit 1 to {@link #MAX_ENTRIES}
  */
 public record AboutLog(String log, Optional<Long> from, int limit) implements About {

@@ -220,13 +220,13 @@ public final class LogAnswers {
             @Doc(NEWEST) long newest,
 
             @Doc("the running hash of the entry before from, which must be that of the last entry that the caller has"
-                    + " read; absent if the log ends earlier, and at a node of 0.4.0")
+                    + " read; absent if the log ends earlier")
             Optional<Bytes> previousHash,
 
             @Doc(AsOf.DOC) AsOf asOf) {
         /** The position of a reader that has processed this entry of the page. */
         public LogPosition positionAfter(LogEntry entry) {
-            return new LogPosition(asOf.chainId(), entry.index(), Optional.of(entry.hash()));
+            return new LogPosition(Optional.of(asOf.chainId()), entry.index(), Optional.of(entry.hash()));
         }
     }
 

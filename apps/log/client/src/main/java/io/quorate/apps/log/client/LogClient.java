@@ -104,7 +104,7 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
 
     /**
      * The index of the entry that a member has appended with an id; empty if there is none. Read the entry or fetch its receipt by
-     * that index, unless it was trimmed. With a verifier, the result is proven. This needs a node of 0.6.0.
+     * that index, unless it was trimmed. With a verifier, the result is proven.
      *
      * @throws IllegalArgumentException if there is a verifier, and the name is not a full one
      */
@@ -168,7 +168,20 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
 
     /** Like {@link #read(String, long, int, Duration)}, from the oldest entry that the log has when the request arrives. It does not wait. */
     public EntryPage readOldest(String log, int limit) throws RpcErrorException, IOException, InterruptedException {
-        return OldestEntry.read(from -> read(log, from, limit, Duration.ZERO));
+        return read(log, Optional.empty(), limit, Duration.ZERO);
+    }
+
+    /**
+     * Returns the oldest index of a log, from the error of a read whose entry at this index was trimmed.
+     *
+     * @throws RpcErrorException the given one, unless it says so
+     */
+    public static long oldestAfter(long index, RpcErrorException error) throws RpcErrorException {
+        return error.data("oldest")
+                .filter(text -> text.matches("[0-9]{1,18}"))
+                .map(Long::parseLong)
+                .filter(oldest -> oldest > index)
+                .orElseThrow(() -> error);
     }
 
     private EntryPage read(String log, Optional<Long> from, int limit, Duration wait)

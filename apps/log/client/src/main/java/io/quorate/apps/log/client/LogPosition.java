@@ -49,15 +49,11 @@ public record LogPosition(Optional<ChainId> chain, long index, Optional<Hash> ha
                 Optional.ofNullable(parts.group(3)).map(Hash::fromHex));
     }
 
-    /**
-     * Requires that a page which was read from the next index continues this position. A node of 0.4.0 states neither its chain
-     * nor the previous hash, so only a verified page of such a node is checked.
-     */
+    /** Requires that a page which was read from the next index continues this position. */
     void requireContinuedBy(EntryPage page) throws HistoryChangedException, BehindPositionException {
-        Optional<ChainId> found = page.asOf().chainId();
-        if (chain.isPresent() && found.isPresent() && !chain.equals(found)) {
-            throw HistoryChangedException.ofChain(
-                    chain.get().toString(), found.get().toString());
+        ChainId found = page.asOf().chainId();
+        if (chain.isPresent() && !chain.get().equals(found)) {
+            throw HistoryChangedException.ofChain(chain.get().toString(), found.toString());
         }
         if (hash.isPresent() && page.newest() < index) {
             throw new BehindPositionException(page.log() + " ends at index " + page.newest()

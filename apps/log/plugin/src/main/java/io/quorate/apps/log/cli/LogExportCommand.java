@@ -3,7 +3,6 @@ package io.quorate.apps.log.cli;
 import io.quorate.apps.log.client.AboutLog;
 import io.quorate.apps.log.client.ExportFile;
 import io.quorate.apps.log.client.LogRange;
-import io.quorate.apps.log.client.OldestEntry;
 import io.quorate.apps.log.client.PageSize;
 import io.quorate.apps.log.client.WholeLog;
 import io.quorate.cli.options.TrustedOption;
@@ -98,8 +97,7 @@ final class LogExportCommand implements Callable<Integer> {
         Receipt receipt = client.typedSeries(
                 "chain.receipt",
                 typed -> pages.read(
-                        Long.MAX_VALUE,
-                        limit -> OldestEntry.read(first -> typed.receipt(new AboutLog(name, first, limit), from))));
+                        Long.MAX_VALUE, limit -> typed.receipt(new AboutLog(name, Optional.empty(), limit), from)));
         WholeLog whole = new WholeLog(LogRange.of(receipt.claim()).orElseThrow());
         while (true) {
             try {

@@ -4,7 +4,6 @@ import io.quorate.apps.log.client.LogAnswers.EntryPage;
 import io.quorate.apps.log.client.LogClient;
 import io.quorate.apps.log.client.LogEntry;
 import io.quorate.apps.log.client.LogPosition;
-import io.quorate.apps.log.client.OldestEntry;
 import io.quorate.cli.options.When;
 import io.quorate.client.BehindPositionException;
 import io.quorate.client.RpcErrorException;
@@ -100,7 +99,7 @@ final class StartOptions {
                     low = middle + 1;
                 }
             } catch (RpcErrorException e) {
-                low = OldestEntry.after(middle, e);
+                low = LogClient.oldestAfter(middle, e);
             }
         }
         return low;

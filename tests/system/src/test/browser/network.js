@@ -147,13 +147,13 @@ async function checkSlashed(page) {
 /** The evidence has both votes, and leads to its block, and that to the transaction, whose address also works when it is opened anew. */
 async function checkEvidence(page) {
   await page.getByRole('link', { name: 'See the evidence' }).click();
-  await untilSays(page, '#evidence', 'dave was slashed for Equivocation');
+  await untilSays(page, '#evidence', 'dave was slashed for equivocation');
   const votes = await page.locator('#evidence section', { hasText: 'was slashed' }).first().locator('li').allTextContents();
   assert.equal(new Set(votes.map((vote) => vote.split('Signature')[0])).size, 2, votes.join());
   for (const vote of votes) assert.match(vote, /^Vote to .*View\d+ of epoch \d+.*Signature[0-9a-f]{128}$/);
   await inspect(page, 'evidence');
   await page.locator('#evidence a[href^="#block/"]').first().click();
-  await untilSays(page, '#block', 'Slashed dave for Equivocation');
+  await untilSays(page, '#block', 'Slashed dave for equivocation');
   assert.match(await page.locator('#block').textContent(), /Finalized.* in view \d+ with power \d+ of \d+/);
   assert.match(await page.locator('#block .signature > code').first().textContent(), /^[0-9a-f]{128}$/);
   await page.locator('#block .signature summary').first().click();
@@ -162,7 +162,7 @@ async function checkEvidence(page) {
   await page.getByRole('button', { name: 'Download receipt' }).click();
   await (await download).saveAs(receipt);
   await page.locator('#block tr', { hasText: 'Slashed dave' }).getByRole('link', { name: 'dave' }).last().click();
-  await untilSays(page, '#member', 'Equivocation');
+  await untilSays(page, '#member', 'equivocation');
   assert.match(await page.locator('#member').textContent(),
     /Validatortombstoned.*Stake\d+.*Of the last \d+ views, it led \d+.*It proposed \d+ of the last \d+ blocks.*consensus[0-9a-f]{64}.*operator/s);
   await inspect(page, 'member');

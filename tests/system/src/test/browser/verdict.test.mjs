@@ -65,8 +65,8 @@ test('the top of the page names the proven faults, and the slashings of the last
   const faults = { pending: [{ ...fault, validators: [{ index: 1 }] }], penalties: [penalty('dave', 86_400_000), penalty('eve', 0)] };
   globalThis.document = { createElement: (tag) => ({ setAttribute() {}, append(text) { this.toString = () => (tag === 'a' ? `[${text}]` : text); } }) };
   assert.deepEqual(recentFaults(faults, 86_520_000).map((line) => line.join('')), [
-    'Equivocation by #1 in epoch 2, view 7 is proven, but not on the chain yet.',
-    '[dave] was slashed 2 min ago for Equivocation in epoch 2, view 7, and lost 5 of its stake of 100.',
+    'Evidence of equivocation by #1 in epoch 2, view 7 is not on the chain yet.',
+    '[dave] was slashed 2 min ago for equivocation in epoch 2, view 7, and lost 5 of its stake of 100.',
   ]);
 });
 

@@ -116,7 +116,8 @@ class ArchitectureTest {
     private static List<String> callers(String type, String method) {
         return CLASSES.get("io.quorate.protocol." + type).getMethodCallsToSelf().stream()
                 .filter(call -> call.getName().equals(method))
-                .map(call -> call.getOriginOwner().getSimpleName() + "." + call.getOrigin().getName())
+                .map(call -> call.getOriginOwner().getSimpleName() + "."
+                        + call.getOrigin().getName())
                 .toList();
     }
 

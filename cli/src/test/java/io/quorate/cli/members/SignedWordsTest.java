@@ -160,6 +160,7 @@ class SignedWordsTest {
                 new ProposalLine(
                         id, ProposalLine.OPEN, 0, List.of("harmless"), List.of(), Optional.empty(), Optional.empty()),
                 Bytes.of(Encoding.encode(content)),
-                new AsOf(Height.ZERO, new BlockTime(0), false, new ChainId(id)));
+                new AsOf(Height.ZERO, new BlockTime(0), false, new ChainId(id)),
+                Optional.empty());
     }
 }

@@ -14,7 +14,7 @@ import {
   tone,
   wrapping,
 } from "./dom.js";
-import { bytes, count, instant, label, whole } from "./format.js";
+import { bytes, count, instant, label, misbehaviour, whole } from "./format.js";
 import { addBuiltPages } from "./pages.js";
 import { receiptButton } from "./receipts.js";
 import { fieldsOf, inline } from "./text.js";
@@ -281,7 +281,7 @@ function outcome({ failure, caveat, slashed }) {
       html(
         "p",
         {},
-        html("span", { "data-tone": "bad" }, "Slashed ", memberLink(name), ` for ${reason}`),
+        html("span", { "data-tone": "bad" }, "Slashed ", memberLink(name), ` for ${misbehaviour(reason)}`),
         ` in epoch ${whole(epoch)}, view ${whole(view)}: penalty ${whole(penalty)}, stake left ${whole(stakeLeft)}. `,
         html("a", { href: "#evidence" }, "Evidence"),
       ),

@@ -3,7 +3,8 @@
 import { blockLink } from "./blocks.js";
 import { code, facts, html, link, mark, note, section, table, tableRow, tone, wrapping } from "./dom.js";
 import { findingItems } from "./findings.js";
-import { ago, bytes, count, instant, label, percent, whole } from "./format.js";
+import { unpunished } from "./evidence.js";
+import { ago, bytes, count, instant, label, misbehaviour, percent, whole } from "./format.js";
 import { pendingLine } from "./governance.js";
 import { addBuiltPages } from "./pages.js";
 import { legend, Strip, tally } from "./participation.js";
@@ -106,12 +107,12 @@ function turns(validator, { views }) {
 function faultsOf({ name, account }, { pending, penalties, penaltyCount }) {
   const where = ({ epoch, view }) => `epoch ${whole(epoch)}, view ${whole(view)}`;
   const rows = [
-    ...pending
+    ...unpunished({ pending, penalties })
       .filter(({ validators }) => validators.some((one) => one.name === name))
-      .map((one) => tableRow([tone("bad", one.reason), where(one), "–", "not yet"])),
+      .map((one) => tableRow([tone("bad", misbehaviour(one.reason)), where(one), "–", "not yet"])),
     ...penalties
       .filter((one) => one.account === account)
-      .map((one) => tableRow([tone("bad", one.reason), where(one), whole(one.penalty), blockLink(one.height)])),
+      .map((one) => tableRow([tone("bad", misbehaviour(one.reason)), where(one), whole(one.penalty), blockLink(one.height)])),
   ];
   const range = penaltyCount > penalties.length ? ` among the chain's last ${whole(penalties.length)} slashings` : "";
   if (rows.length === 0) return section("Faults", note(`No fault of it is proven${range}.`));

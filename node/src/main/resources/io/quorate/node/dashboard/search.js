@@ -116,17 +116,19 @@ async function findProposals(connection, digits) {
   for (let offset = 0; all.length === offset && offset < MAX_PROPOSALS; offset += PROPOSALS) {
     all.push(...(await connection.call("proposal.list", { offset, limit: PROPOSALS, ...STALE })).proposals);
   }
-  return all.filter(({ id }) => id.startsWith(digits));
+  const matches = all.filter(({ id }) => id.startsWith(digits));
+  const inFull = async (one) => ({ ...one, ...(await connection.call("proposal.get", { id: one.id, ...STALE })) });
+  return Promise.all(matches.map(inFull));
 }
 
-function proposalSection({ id, status, actions, approvals }) {
+function proposalSection({ id, status, lines, approvals }) {
   const names = (voters) => html("span", {}, ...memberLinks(voters.map(({ member }) => member)));
   return section(
     "Proposal",
     facts({
       Id: code(id),
       Status: status,
-      Actions: html("ul", {}, ...actions.map((action) => html("li", {}, inline(action)))),
+      Actions: html("ul", {}, ...lines.map((line) => html("li", {}, inline(line)))),
       Approved: approvals && names(approvals.given),
       Missing: approvals && names(approvals.missing),
     }),

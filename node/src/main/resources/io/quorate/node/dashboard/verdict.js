@@ -1,7 +1,7 @@
 // What the dashboard says in words: the node's judgements, how far a view has come, and what is about to change.
 
 import { memberLinks } from "./dom.js";
-import { ago, clip, coarse, label, millis, percent, short, time, whole } from "./format.js";
+import { ago, clip, coarse, label, millis, misbehaviour, percent, short, time, whole } from "./format.js";
 
 const COLOURS = { critical: "bad", warning: "warn" };
 const DAY_MILLIS = 86_400_000;
@@ -73,15 +73,15 @@ export function recentFaults({ pending, penalties }, now) {
   const where = ({ epoch, view }) => `in epoch ${whole(epoch)}, view ${whole(view)}`;
   return [
     ...pending.map((fault) => [
-      `${fault.reason} by `,
+      `Evidence of ${misbehaviour(fault.reason)} by `,
       ...memberLinks(fault.validators.map(label)),
-      ` ${where(fault)} is proven, but not on the chain yet.`,
+      ` ${where(fault)} is not on the chain yet.`,
     ]),
     ...penalties
       .filter(({ timeMillis }) => now - timeMillis < DAY_MILLIS)
       .map((one) => [
         ...memberLinks([accused(one)]),
-        ` was slashed ${ago(now - one.timeMillis)} for ${one.reason} ${where(one)}, and lost ${whole(one.penalty)} of its stake of ${whole(one.penalty + one.stakeLeft)}.`,
+        ` was slashed ${ago(now - one.timeMillis)} for ${misbehaviour(one.reason)} ${where(one)}, and lost ${whole(one.penalty)} of its stake of ${whole(one.penalty + one.stakeLeft)}.`,
       ]),
   ];
 }

@@ -67,7 +67,8 @@ class DevnetTest {
     /** Numbers, hashes, and how a block became final differ from run to run. */
     private static String withoutVaryingParts(String shown) {
         return shown.replaceAll(
-                        "\\S*\\d\\S*|alice|bob|charlie|dave|notarize(?= vote)|(?<=finalized ).*(?= with)|(?<=signed by  ).*", "...")
+                        "\\S*\\d\\S*|alice|bob|charlie|dave|notarize(?= vote)|(?<=finalized ).*(?= with)|(?<=signed by  ).*",
+                        "...")
                 .replaceAll("\\.{3}(,? \\.{3})+", "...");
     }
 

@@ -24,9 +24,7 @@ final class BlockHashIndex {
     static Optional<AbciBlock> find(RocksDB rocks, ByteString hash) throws RocksDBException, IOException {
         byte[] key = rocks.get(AdapterKeys.blockHash(hash));
         byte[] value = key == null ? null : rocks.get(key);
-        return value == null
-                ? Optional.empty()
-                : Optional.of(AbciBlock.parseFrom(value));
+        return value == null ? Optional.empty() : Optional.of(AbciBlock.parseFrom(value));
     }
 
     static void add(WriteBatch batch, AbciBlock block) throws RocksDBException {

@@ -15,11 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class OrdersTest {
     @AutoClose
-    private static Devnet devnet;
+    private static TestDevnet devnet;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        devnet = new Devnet(directory);
+        devnet = new TestDevnet(directory);
     }
 
     @Test

@@ -63,11 +63,9 @@ public final class InstanceAnswers {
             @Doc("the prefixes under which it may write") List<String> prefixes,
             @Doc("whether its key is revoked") boolean revoked) {}
 
-    public record ListedInstance(Instance instance) {}
-
     public record Instances(
             @Doc("this page of instances") @Values(max = PAGE)
-            List<ListedInstance> instances,
+            List<Instance> instances,
 
             @Doc("pass it as after to get the next page; omitted on the last")
             Optional<String> next,

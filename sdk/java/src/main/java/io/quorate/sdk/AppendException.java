@@ -10,7 +10,7 @@ public final class AppendException extends QuorateException {
 
     /** It has no stack trace, because one failure ends many appends, and none of them on the caller's thread. */
     AppendException(
-            Failure failure,
+            FailureFacts failure,
             boolean mayHaveTakenEffect,
             @Nullable Throwable cause,
             String log,

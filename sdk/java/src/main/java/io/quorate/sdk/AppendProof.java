@@ -26,7 +26,7 @@ import java.util.TreeMap;
  * Only for entries that are already deleted does it fetch those of the transactions. Not thread-safe.
  */
 final class AppendProof {
-    private final Chain chain;
+    private final ChainAccess chain;
     private final String log;
     private final String member;
     private final AppendConditions conditions;
@@ -37,7 +37,7 @@ final class AppendProof {
 
     private record Claim(NewEntry entry, LogAnswers.Appended outcome) {}
 
-    AppendProof(Chain chain, String log, String member, AppendConditions conditions) {
+    AppendProof(ChainAccess chain, String log, String member, AppendConditions conditions) {
         this.chain = chain;
         this.log = log;
         this.member = member;

@@ -21,7 +21,7 @@ import java.util.List;
 /** A transaction whose calls and outcome a receipt has proven. */
 record Execution(Height height, List<byte[]> operations, TransactionResult result) {
     /** Proves the outcome of a transaction that this client has signed. */
-    static Execution ofOwn(Chain chain, Transaction transaction)
+    static Execution ofOwn(ChainAccess chain, Transaction transaction)
             throws RpcErrorException, IOException, InterruptedException {
         Outcome.Proven proven = chain.reader().proveTransaction(new About.OfTransaction(transaction.id()));
         return new Execution(
@@ -29,7 +29,8 @@ record Execution(Height height, List<byte[]> operations, TransactionResult resul
     }
 
     /** Proves what a transaction that a node has signed contains, and its outcome. */
-    static Execution ofNode(Chain chain, TransactionId id) throws RpcErrorException, IOException, InterruptedException {
+    static Execution ofNode(ChainAccess chain, TransactionId id)
+            throws RpcErrorException, IOException, InterruptedException {
         Outcome.Proven proven = chain.reader().proveTransaction(new About.WithContent(new About.OfTransaction(id)));
         Receipt.Execution claim = (Receipt.Execution) proven.claim();
         return new Execution(
@@ -42,7 +43,7 @@ record Execution(Height height, List<byte[]> operations, TransactionResult resul
      * @throws UnprovenException if the transaction lacks it, or has failed at another one
      * @throws QuorateException if it has failed
      */
-    byte[] resultOf(Operation operation, Chain chain) throws UnprovenException {
+    byte[] resultOf(Operation operation, ChainAccess chain) throws UnprovenException {
         byte[] encoded = operation.encode();
         for (int at = 0; at < operations.size(); at++) {
             if (Arrays.equals(operations.get(at), encoded)) {
@@ -57,9 +58,9 @@ record Execution(Height height, List<byte[]> operations, TransactionResult resul
         throw new UnprovenException("the transaction that the node names is not that of this call");
     }
 
-    static QuorateException rejection(TransactionResult.Failed failed, Chain chain) {
+    static QuorateException rejection(TransactionResult.Failed failed, ChainAccess chain) {
         return new QuorateException(
-                Failure.ofRule(
+                FailureFacts.ofRule(
                         failed.code(),
                         GenesisFormat.schemas(chain.genesis()).message(failed),
                         chain.client().connection().url()),

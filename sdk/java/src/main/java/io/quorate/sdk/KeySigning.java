@@ -35,7 +35,7 @@ final class KeySigning implements Signing {
 
     private static final Duration WAIT = Duration.ofSeconds(5);
 
-    private final Chain chain;
+    private final ChainAccess chain;
     private final Signer signer;
     private final Duration lifetime;
 
@@ -46,7 +46,7 @@ final class KeySigning implements Signing {
 
     private record Expiry(BlockTime time, long sinceNanos) {}
 
-    KeySigning(Chain chain, Signer signer) {
+    KeySigning(ChainAccess chain, Signer signer) {
         this.chain = chain;
         this.signer = signer;
         long millis =
@@ -93,7 +93,7 @@ final class KeySigning implements Signing {
     private void requireLog(String log) {
         if (!chain.retries().read(() -> chain.logs().get(log)).log().exists()) {
             throw new QuorateException(
-                    Failure.ofRule(
+                    FailureFacts.ofRule(
                             LogFailures.NOT_SHARED.code(),
                             LogAnswers.noSuchLog(log),
                             chain.client().connection().url()),

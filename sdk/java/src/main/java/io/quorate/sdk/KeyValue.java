@@ -4,7 +4,7 @@ import io.quorate.api.text.Quoted;
 import io.quorate.protocol.types.Bytes;
 import java.util.Objects;
 
-/** A key of the {@link Store} with its value. Immutable. */
+/** A key of the {@link KeyValueStore} with its value. Immutable. */
 public final class KeyValue {
     private final String key;
     private final Bytes value;

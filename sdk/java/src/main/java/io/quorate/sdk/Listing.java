@@ -14,12 +14,12 @@ import java.util.stream.StreamSupport;
  * Later pages may be of later blocks. To keep an exact copy, apply the changes of {@link #watch} to the list.
  */
 public final class Listing implements Iterable<KeyValue> {
-    private final Chain chain;
+    private final ChainAccess chain;
     private final String prefix;
     private final KeyPage first;
 
     /** @param view reads the first page. The connection remembers its height, so one linearizable read is enough */
-    Listing(Chain chain, QuorateClient view, String prefix) {
+    Listing(ChainAccess chain, QuorateClient view, String prefix) {
         this.chain = chain;
         this.prefix = prefix;
         this.first = page(view, Optional.empty());

@@ -28,12 +28,12 @@ import java.util.concurrent.CompletableFuture;
  * for the outcome, the next append to the log throws a {@link QuorateException}, or else {@link Quorate#flush} or {@link Quorate#close} does.
  */
 public final class Log {
-    private final Chain chain;
+    private final ChainAccess chain;
     private final Producer producer;
     private final String name;
     private final AppendConditions conditions;
 
-    Log(Chain chain, Producer producer, String name, AppendConditions conditions) {
+    Log(ChainAccess chain, Producer producer, String name, AppendConditions conditions) {
         this.chain = chain;
         this.producer = producer;
         this.name = name;
@@ -105,7 +105,7 @@ public final class Log {
      *
      * @throws GapException if the entry was deleted
      */
-    public Optional<Entry> get(long index) {
+    public Optional<ProvenEntry> get(long index) {
         return read(index, 1).stream().findFirst();
     }
 
@@ -114,7 +114,7 @@ public final class Log {
      *
      * @throws GapException if the first entry was deleted
      */
-    public List<Entry> read(long from, int limit) {
+    public List<ProvenEntry> read(long from, int limit) {
         if (limit < 1) {
             throw new IllegalArgumentException("the limit is at least 1, not " + limit);
         }
@@ -146,7 +146,7 @@ public final class Log {
         return new LogConsumer(chain, name, LogPosition.before(1), true);
     }
 
-    /** A consumer that begins after a position: that of an {@linkplain Entry#position entry}, or {@link LogPosition#before} an index. */
+    /** A consumer that begins after a position: that of an {@linkplain ProvenEntry#position entry}, or {@link LogPosition#before} an index. */
     public LogConsumer follow(LogPosition after) {
         return new LogConsumer(chain, name, Objects.requireNonNull(after, "after"), false);
     }

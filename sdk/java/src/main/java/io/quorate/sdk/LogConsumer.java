@@ -14,14 +14,14 @@ import java.util.List;
  * of its own, so it needs no closing. Only one thread at a time may use it.
  *
  * <p>The chain does not know how far a consumer has come. To process each entry once across restarts, store its
- * {@linkplain Entry#position position} in the same transaction as its effects, and pass that to {@link Log#follow(LogPosition)}.
+ * {@linkplain ProvenEntry#position position} in the same transaction as its effects, and pass that to {@link Log#follow(LogPosition)}.
  */
 public final class LogConsumer {
-    private final Chain chain;
+    private final ChainAccess chain;
     private final String log;
     private final LogCursor cursor;
 
-    LogConsumer(Chain chain, String log, LogPosition after, boolean mayBeginLater) {
+    LogConsumer(ChainAccess chain, String log, LogPosition after, boolean mayBeginLater) {
         this.chain = chain;
         this.log = log;
         this.cursor = new LogCursor(
@@ -37,15 +37,15 @@ public final class LogConsumer {
      *
      * @throws GapException if the next entry was deleted
      */
-    public List<Entry> poll(Duration wait) {
+    public List<ProvenEntry> poll(Duration wait) {
         return poll(wait, AboutLog.MAX_ENTRIES);
     }
 
-    List<Entry> poll(Duration wait, int limit) {
+    List<ProvenEntry> poll(Duration wait, int limit) {
         return Polls.until(wait, left -> {
             EntryPage page = read(limit, left);
             return page.entries().stream()
-                    .map(entry -> new Entry(entry, page.positionAfter(entry)))
+                    .map(entry -> new ProvenEntry(entry, page.positionAfter(entry)))
                     .toList();
         });
     }

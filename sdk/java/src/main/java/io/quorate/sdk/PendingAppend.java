@@ -37,12 +37,13 @@ record PendingAppend<T extends AppendOutcome>(
         return outcome.conflictIndex()
                 .filter(index -> outcome.index().isEmpty())
                 .map(index -> exception(
-                        Failure.of(Reason.ID_CONFLICT, "entry " + index + " has this id and other data: use a new id"),
+                        FailureFacts.of(
+                                Reason.ID_CONFLICT, "entry " + index + " has this id and other data: use a new id"),
                         false,
                         null));
     }
 
-    AppendException exception(Failure failure, boolean mayHaveTakenEffect, @Nullable Throwable cause) {
+    AppendException exception(FailureFacts failure, boolean mayHaveTakenEffect, @Nullable Throwable cause) {
         return new AppendException(failure, mayHaveTakenEffect, cause, log, entry.id(), isCallersId);
     }
 

@@ -87,7 +87,7 @@ final class Producer {
 
     private synchronized void queue(PendingAppend<?> append) {
         if (closed) {
-            throw new QuorateException(Failure.of(Reason.CLOSED, "the client is closed"), false, null);
+            throw new QuorateException(FailureFacts.of(Reason.CLOSED, "the client is closed"), false, null);
         }
         Lane lane = lanes.computeIfAbsent(append.log(), Lane::new);
         Optional<AppendException> earlier =
@@ -191,7 +191,7 @@ final class Producer {
     /** One log. At most one sender works on it, and only that one uses its fields other than the backlog. */
     private final class Lane {
         private final String log;
-        private final Backlog backlog = new Backlog();
+        private final ProducerBacklog backlog = new ProducerBacklog();
         private Optional<Signing.Appender> appender = Optional.empty();
         private AppendConditions conditions = AppendConditions.NONE;
 
@@ -225,7 +225,7 @@ final class Producer {
                 failAll(e, e.mayHaveTakenEffect() ? Math.max(inDoubt, batch.size()) : inDoubt);
             } catch (RuntimeException | Error e) {
                 // Such as from the caller's signer. No future may stay incomplete, or a flush would never end.
-                failAll(new QuorateException(Failure.of(Reason.REJECTED, e.toString()), true, e), batch.size());
+                failAll(new QuorateException(FailureFacts.of(Reason.REJECTED, e.toString()), true, e), batch.size());
             }
         }
 

@@ -21,11 +21,11 @@ import java.util.Objects;
  * may help. It then throws a {@link QuorateException}. A wrong argument is an {@link IllegalArgumentException}, and nothing is sent.
  */
 public final class Quorate implements AutoCloseable {
-    private final Chain chain;
+    private final ChainAccess chain;
     private final Signing signing;
     private final Producer producer;
 
-    Quorate(Chain chain, Signing signing, int bufferBytes) {
+    Quorate(ChainAccess chain, Signing signing, int bufferBytes) {
         this.chain = chain;
         this.signing = signing;
         this.producer = new Producer(signing, bufferBytes);
@@ -46,8 +46,8 @@ public final class Quorate implements AutoCloseable {
     }
 
     /** The key-value store. */
-    public Store store() {
-        return new Store(chain, signing, chain.client(), chain.reader());
+    public KeyValueStore store() {
+        return new KeyValueStore(chain, signing, chain.client(), chain.reader());
     }
 
     /** The genesis against which this client verifies. */

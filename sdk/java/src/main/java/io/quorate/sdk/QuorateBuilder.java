@@ -242,10 +242,11 @@ public final class QuorateBuilder {
         connection.requireChain(chain.chain());
         QuorateClient client = new QuorateClient(connection);
         Function<QuorateClient, VerifyingReader> readers = readers(chain, trusted, maxAge);
-        Chain access = new Chain(chain, client, readers.apply(client), readers, new Retries(connection, timeout));
+        ChainAccess access =
+                new ChainAccess(chain, client, readers.apply(client), readers, new Retries(connection, timeout));
         return new Quorate(
                 access,
-                signer.isPresent() ? new KeySigning(access, signer.get()) : new NodeSigning(access),
+                signer.isPresent() ? new KeySigning(access, signer.get()) : new SigningByNode(access),
                 bufferBytes);
     }
 

@@ -34,14 +34,15 @@ public sealed class QuorateException extends RuntimeException permits AppendExce
         INTERRUPTED
     }
 
-    private final transient Failure failure;
+    private final transient FailureFacts failure;
     private final boolean mayHaveTakenEffect;
 
-    QuorateException(Failure failure, boolean mayHaveTakenEffect, @Nullable Throwable cause) {
+    QuorateException(FailureFacts failure, boolean mayHaveTakenEffect, @Nullable Throwable cause) {
         this(failure, mayHaveTakenEffect, cause, true);
     }
 
-    QuorateException(Failure failure, boolean mayHaveTakenEffect, @Nullable Throwable cause, boolean hasStackTrace) {
+    QuorateException(
+            FailureFacts failure, boolean mayHaveTakenEffect, @Nullable Throwable cause, boolean hasStackTrace) {
         super(
                 failure.message() + (mayHaveTakenEffect ? "; the write may have taken effect, or still may" : ""),
                 cause,
@@ -81,7 +82,7 @@ public sealed class QuorateException extends RuntimeException permits AppendExce
         return failure.code();
     }
 
-    Failure failure() {
+    FailureFacts failure() {
         return failure;
     }
 }

@@ -20,14 +20,14 @@ final class Retries {
     private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long LONGEST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Diagnosis diagnosis;
+    private final FailureDiagnosis diagnosis;
     private final Duration timeout;
 
     /** Until a call has succeeded, a refused proof more likely shows a wrong clock or trusted block than a faulty node. */
     private volatile boolean hasSucceeded;
 
     Retries(RpcConnection connection, Duration timeout) {
-        this.diagnosis = new Diagnosis(connection);
+        this.diagnosis = new FailureDiagnosis(connection);
         this.timeout = timeout;
     }
 
@@ -94,6 +94,6 @@ final class Retries {
     static QuorateException interrupted(InterruptedException cause, boolean mayHaveTakenEffect) {
         Thread.currentThread().interrupt();
         return new QuorateException(
-                Failure.of(Reason.INTERRUPTED, "the thread was interrupted"), mayHaveTakenEffect, cause);
+                FailureFacts.of(Reason.INTERRUPTED, "the thread was interrupted"), mayHaveTakenEffect, cause);
     }
 }

@@ -12,7 +12,9 @@ import java.util.concurrent.TimeUnit;
  * sends its entries. They end after a second without work. Thread-safe.
  */
 final class SenderThreads {
+    @SuppressWarnings("HashKeys") // threads are hashed by identity
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+
     private final ExecutorService pool =
             new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), this::create);
 

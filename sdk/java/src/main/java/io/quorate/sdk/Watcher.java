@@ -13,7 +13,7 @@ import java.util.Optional;
  * They are the node's word. It needs no closing, and only one thread at a time may use it.
  */
 public final class Watcher {
-    private final Chain chain;
+    private final ChainAccess chain;
     private final ObjectNode position;
 
     /**
@@ -25,7 +25,7 @@ public final class Watcher {
      */
     public record Change(String key, Optional<KeyValue> value, long height) {}
 
-    Watcher(Chain chain, String prefix, long fromHeight) {
+    Watcher(ChainAccess chain, String prefix, long fromHeight) {
         this.chain = chain;
         this.position = Json.object().put("prefix", prefix).put("fromHeight", fromHeight);
     }

@@ -3,7 +3,7 @@
  * the chain's genesis before a method returns them.
  *
  * <pre>
- *   Log.append -> Producer -> Appender (signed by NodeSigning or KeySigning) -> Retries -> RpcConnection
+ *   Log.append -> Producer -> Appender (signed by SigningByNode or KeySigning) -> Retries -> RpcConnection
  *   Log.follow -> LogConsumer -> LogCursor -> Retries -> VerifyingReader
  * </pre>
  *

@@ -105,7 +105,7 @@ class MistakesTest {
         try (ScriptedNode server = new ScriptedNode(200, "{}");
                 Quorate quorate = at(server.url())) {
             Log log = quorate.log("@shared");
-            Store store = quorate.store();
+            KeyValueStore store = quorate.store();
             refused(Map.of(
                     "MEMBER/NAME, or @NAME", () -> quorate.log("orders"),
                     "at most 61440 bytes", () -> log.append(new byte[61_441]),

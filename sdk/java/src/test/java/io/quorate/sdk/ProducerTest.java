@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** The test answers each call of the producer, and so decides what is under way. */
 class ProducerTest {
-    private static final Failure OUTAGE = new Failure(
+    private static final FailureFacts OUTAGE = new FailureFacts(
             Reason.UNAVAILABLE, true, "down", List.of(URI.create("http://a/")), Optional.empty(), Optional.empty());
 
     private record Call(List<String> ids, CompletableFuture<Integer> answer) {}

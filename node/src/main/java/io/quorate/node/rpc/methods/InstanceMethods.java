@@ -108,7 +108,6 @@ final class InstanceMethods {
                             .map(name -> MemberInstance.find(state, name)
                                     .orElseThrow()
                                     .toJson(name))
-                            .map(InstanceAnswers.ListedInstance::new)
                             .toList(),
                     found.size() > InstanceAnswers.PAGE
                             ? Optional.of(found.get(InstanceAnswers.PAGE - 1))

@@ -11,17 +11,17 @@ import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.sdk.AppendException;
 import io.quorate.sdk.AppendOutcome;
 import io.quorate.sdk.Appended;
-import io.quorate.sdk.Entry;
 import io.quorate.sdk.GapException;
 import io.quorate.sdk.KeyValue;
+import io.quorate.sdk.KeyValueStore;
 import io.quorate.sdk.Listing;
 import io.quorate.sdk.Log;
 import io.quorate.sdk.LogConsumer;
+import io.quorate.sdk.ProvenEntry;
 import io.quorate.sdk.Quorate;
 import io.quorate.sdk.QuorateBuilder;
 import io.quorate.sdk.QuorateException;
 import io.quorate.sdk.QuorateException.Reason;
-import io.quorate.sdk.Store;
 import io.quorate.sdk.Watcher;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,10 +77,10 @@ class JavaClientTest {
         return text.getBytes(UTF_8);
     }
 
-    private static List<Entry> poll(LogConsumer consumer, int count) {
-        List<Entry> entries = new ArrayList<>();
+    private static List<ProvenEntry> poll(LogConsumer consumer, int count) {
+        List<ProvenEntry> entries = new ArrayList<>();
         while (entries.size() < count) {
-            List<Entry> page = consumer.poll(WAIT);
+            List<ProvenEntry> page = consumer.poll(WAIT);
             assertThat(page).isNotEmpty();
             entries.addAll(page);
         }
@@ -102,17 +102,17 @@ class JavaClientTest {
         }
 
         try (Quorate quorate = client(signer)) {
-            List<Entry> entries = poll(quorate.log(name).follow(), 1_200);
+            List<ProvenEntry> entries = poll(quorate.log(name).follow(), 1_200);
 
-            assertThat(entries.stream().map(Entry::index))
+            assertThat(entries.stream().map(ProvenEntry::index))
                     .isEqualTo(LongStream.rangeClosed(1, 1_200).boxed().toList());
             for (String thread : List.of("0 ", "1 ", "2 ")) {
-                assertThat(entries.stream().map(Entry::text).filter(text -> text.startsWith(thread)))
+                assertThat(entries.stream().map(ProvenEntry::text).filter(text -> text.startsWith(thread)))
                         .isEqualTo(IntStream.range(0, 400)
                                 .mapToObj(at -> thread + at + "é".repeat(at))
                                 .toList());
             }
-            assertThat(entries.stream().map(Entry::height).distinct()).hasSizeLessThan(600);
+            assertThat(entries.stream().map(ProvenEntry::height).distinct()).hasSizeLessThan(600);
         }
     }
 
@@ -152,7 +152,9 @@ class JavaClientTest {
             quorate.flush();
             LogPosition stored =
                     LogPosition.parse(log.get(1).orElseThrow().position().toString());
-            assertThat(log.follow(stored).poll(WAIT)).extracting(Entry::text).containsExactly("b", "c", "d");
+            assertThat(log.follow(stored).poll(WAIT))
+                    .extracting(ProvenEntry::text)
+                    .containsExactly("b", "c", "d");
 
             quorate.rpc()
                     .connection()
@@ -164,9 +166,11 @@ class JavaClientTest {
             GapException gap = catchThrowableOfType(
                     GapException.class, () -> log.follow(stored).poll(WAIT));
             assertThat(gap).hasMessageContaining("entries 2 to 3 of acme/trimmed");
-            assertThat(log.follow(gap.end()).poll(WAIT)).extracting(Entry::text).containsExactly("d");
+            assertThat(log.follow(gap.end()).poll(WAIT))
+                    .extracting(ProvenEntry::text)
+                    .containsExactly("d");
             LogConsumer fromOldest = log.follow();
-            assertThat(fromOldest.poll(WAIT)).extracting(Entry::text).containsExactly("d");
+            assertThat(fromOldest.poll(WAIT)).extracting(ProvenEntry::text).containsExactly("d");
             assertThat(fromOldest.poll(Duration.ofMillis(50))).isEmpty();
             assertThat(log.append("b", "b").join()).isEqualTo(new Appended(2, "b", Appended.Status.REPEATED));
             assertThat(failureOf(log.append("c", "other")).reason()).isEqualTo(Reason.ID_CONFLICT);
@@ -186,7 +190,7 @@ class JavaClientTest {
     void theStoreComparesListsAndWatches(SignedBy signer) {
         String prefix = "acme/" + signer + "-";
         try (Quorate quorate = client(signer)) {
-            Store store = quorate.store();
+            KeyValueStore store = quorate.store();
             assertThat(store.get(prefix + "a")).isEmpty();
             assertThat(store.put(prefix + "a", "1").created()).isTrue();
             assertThat(store.putIfAbsent(prefix + "a", bytes("2"))).isFalse();

@@ -19,6 +19,11 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.storage.BasePath;
+import io.quorate.storage.Records;
+import io.quorate.storage.rocks.Column;
+import io.quorate.storage.rocks.Database;
+import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.system.support.BrowserScript;
 import io.quorate.system.support.Rpc;
 import java.nio.file.Files;
@@ -248,11 +253,9 @@ class ChainPagesTest {
             script.done();
 
             script.awaitRequest("start a node that prunes");
-            ClusterNode eve = cluster.start("eve");
-            cluster.awaitHeight(alice.head().height());
+            long uncertified = mixed.height().number() + 3;
+            ClusterNode eve = startWithoutCertificate("eve", new Height(uncertified));
             Node pruned = eve.node();
-            long uncertified = firstHeight(height -> height > mixed.height().number() + 2
-                    && pruned.blocks().finalization(new Height(height)).isEmpty());
             pruned.removeOld((int) (pruned.durable().number() - uncertified + 2))
                     .get(1, TimeUnit.MINUTES);
             Files.writeString(
@@ -267,6 +270,20 @@ class ChainPagesTest {
         }
         assertThat(verify(receipt).out())
                 .startsWith("proven: block " + emptyBlock + " has the id " + blockId(emptyBlock));
+    }
+
+    /** No schedule of real nodes reliably makes a block final only through its descendant, but a store shows nothing else of that. */
+    private ClusterNode startWithoutCertificate(String member, Height height) throws Exception {
+        cluster.start(member);
+        cluster.awaitHeight(height.plus(3));
+        cluster.stop(member);
+        try (BasePath base = BasePath.open(cluster.basePath(member));
+                Database database = Database.open(base.database(), base.libraryFallback(), RocksLimits.SMALL);
+                Database.Changes changes = database.new Changes()) {
+            changes.delete(Column.CERTIFICATES, Records.key(height));
+            changes.writeDurably();
+        }
+        return cluster.start(member);
     }
 
     /** A transaction that stays pending while the chain has halted, and that is in no proposal. */

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.sdk.Appended;
-import io.quorate.sdk.Entry;
 import io.quorate.sdk.Log;
+import io.quorate.sdk.ProvenEntry;
 import io.quorate.sdk.Quorate;
 import io.quorate.sdk.QuorateException;
 import io.quorate.sdk.QuorateException.Reason;
@@ -99,7 +99,7 @@ class JavaClientProofsTest {
             assertThat(appends.stream()
                             .map(append -> Long.toString(append.join().index() - 1)))
                     .isEqualTo(texts);
-            assertThat(log.read(1, 1_000).stream().map(Entry::text)).isEqualTo(texts);
+            assertThat(log.read(1, 1_000).stream().map(ProvenEntry::text)).isEqualTo(texts);
         }
     }
 
@@ -155,7 +155,7 @@ class JavaClientProofsTest {
                 .developmentChain("dev")
                 .build()) {
             assertThat(quorate.log("alice/old").follow().poll(Duration.ZERO))
-                    .extracting(Entry::text)
+                    .extracting(ProvenEntry::text)
                     .containsExactly("a", "b");
         }
     }

@@ -21,21 +21,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides what the exception of an attempt means for the caller. */
-record Diagnosis(RpcConnection connection) {
+record FailureDiagnosis(RpcConnection connection) {
     /** An attempt has a failure for each node that it has tried. If any of them may pass, the call may still succeed. */
-    Failure of(Exception thrown) {
-        List<Failure> all = Stream.concat(Stream.of(thrown), Stream.of(thrown.getSuppressed()))
+    FailureFacts of(Exception thrown) {
+        List<FailureFacts> all = Stream.concat(Stream.of(thrown), Stream.of(thrown.getSuppressed()))
                 .filter(Exception.class::isInstance)
                 .map(each -> atOneNode((Exception) each))
                 .toList();
-        Failure decisive = all.stream()
+        FailureFacts decisive = all.stream()
                 .filter(each -> each.reason() == Reason.UNAVAILABLE)
                 .findFirst()
                 .orElse(all.get(0));
-        return new Failure(
+        return new FailureFacts(
                 decisive.reason(),
                 decisive.mayPass(),
-                all.stream().map(Failure::message).distinct().collect(Collectors.joining("; ")),
+                all.stream().map(FailureFacts::message).distinct().collect(Collectors.joining("; ")),
                 connection.urls().stream()
                         .filter(url ->
                                 all.stream().anyMatch(each -> each.nodes().contains(url)))
@@ -44,7 +44,7 @@ record Diagnosis(RpcConnection connection) {
                 decisive.retryAfter());
     }
 
-    private Failure atOneNode(Exception thrown) {
+    private FailureFacts atOneNode(Exception thrown) {
         // A proof is refused after its call has ended, at the node that the connection still prefers.
         URI node = connection.nodeOf(thrown).orElseGet(connection::url);
         String at = RpcConnection.redacted(node.toString()).replaceFirst("/$", "");
@@ -53,7 +53,7 @@ record Diagnosis(RpcConnection connection) {
         Optional<Duration> retryAfter =
                 thrown instanceof RpcErrorException error ? error.retryAfter() : Optional.empty();
         Reason reason = thrown instanceof RpcErrorException error ? reasonOf(error) : reasonWithoutAnswer(thrown);
-        return new Failure(
+        return new FailureFacts(
                 reason,
                 reason == Reason.UNAVAILABLE || (reason == Reason.UNREACHABLE && thrown instanceof ConnectException),
                 (said.contains(at) ? "" : at + ": ")
@@ -84,7 +84,7 @@ record Diagnosis(RpcConnection connection) {
                 || error.mayHaveTakenEffect()
                 || error.retryAfter().isPresent()
                 || code.equals("TOO_MANY_PENDING")
-                || Failure.ofRule(code, "", connection.url()).mayPass();
+                || FailureFacts.ofRule(code, "", connection.url()).mayPass();
         return mayPass ? Reason.UNAVAILABLE : Reason.REJECTED;
     }
 

@@ -12,7 +12,7 @@ import java.util.function.Function;
  *
  * @param readers makes the reader for a view of the client
  */
-record Chain(
+record ChainAccess(
         Genesis genesis,
         QuorateClient client,
         VerifyingReader reader,

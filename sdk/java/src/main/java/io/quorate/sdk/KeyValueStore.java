@@ -25,8 +25,8 @@ import java.util.Optional;
  * <p>A write that a node signs is repeated only if it certainly had no effect. So check {@link QuorateException#mayHaveTakenEffect} before you
  * repeat one yourself.
  */
-public final class Store {
-    private final Chain chain;
+public final class KeyValueStore {
+    private final ChainAccess chain;
     private final Signing signing;
     private final QuorateClient client;
     private final VerifyingReader reader;
@@ -39,7 +39,7 @@ public final class Store {
      */
     public record Written(long height, boolean created) {}
 
-    Store(Chain chain, Signing signing, QuorateClient client, VerifyingReader reader) {
+    KeyValueStore(ChainAccess chain, Signing signing, QuorateClient client, VerifyingReader reader) {
         this.chain = chain;
         this.signing = signing;
         this.client = client;
@@ -50,9 +50,9 @@ public final class Store {
      * A view whose reads have another consistency. By default, a read sees this client's writes, and may miss the latest ones of others.
      * {@link Consistency#LINEARIZABLE} sees those too, and costs as much as a write.
      */
-    public Store with(Consistency level) {
+    public KeyValueStore with(Consistency level) {
         QuorateClient view = client.with(Objects.requireNonNull(level, "level"));
-        return new Store(chain, signing, view, chain.readers().apply(view));
+        return new KeyValueStore(chain, signing, view, chain.readers().apply(view));
     }
 
     /** Reads a key. The result is empty if it is proven that the key has no value. */

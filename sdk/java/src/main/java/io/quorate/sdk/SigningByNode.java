@@ -22,13 +22,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Has a node sign. Each attempt is a new transaction, so only an append, which its id protects, is repeated after an unknown outcome. */
-final class NodeSigning implements Signing {
-    private final Chain chain;
+final class SigningByNode implements Signing {
+    private final ChainAccess chain;
 
     /** Ids belong to a member, so all appends go to that of the node which has answered first. */
     private final CompletableFuture<String> member = new CompletableFuture<>();
 
-    NodeSigning(Chain chain) {
+    SigningByNode(ChainAccess chain) {
         this.chain = chain;
     }
 
@@ -69,7 +69,7 @@ final class NodeSigning implements Signing {
                     .read(() -> chain.client().call("system.identity", Json.object(), Identity.class))
                     .member()
                     .orElseThrow(() -> new QuorateException(
-                            Failure.of(
+                            FailureFacts.of(
                                     Reason.DENIED,
                                     "the node belongs to no member, so it signs nothing: use a node of your member, or"
                                             + " give the client a key"),

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param mayPass whether it can end without a change of the call or of the client's settings
  */
-record Failure(
+record FailureFacts(
         Reason reason,
         boolean mayPass,
         String message,
@@ -19,14 +19,14 @@ record Failure(
         Optional<String> code,
         Optional<Duration> retryAfter) {
     /** A lasting failure at no node. */
-    static Failure of(Reason reason, String message) {
-        return new Failure(reason, false, message, List.of(), Optional.empty(), Optional.empty());
+    static FailureFacts of(Reason reason, String message) {
+        return new FailureFacts(reason, false, message, List.of(), Optional.empty(), Optional.empty());
     }
 
     /** A refusal by a rule of the chain, which a node has proven. Only a full window opens by itself. */
-    static Failure ofRule(String code, String message, URI node) {
+    static FailureFacts ofRule(String code, String message, URI node) {
         boolean mayPass = code.equals("WINDOW_FULL");
-        return new Failure(
+        return new FailureFacts(
                 mayPass ? Reason.UNAVAILABLE : Reason.REJECTED,
                 mayPass,
                 code + ": " + message,
@@ -35,15 +35,15 @@ record Failure(
                 Optional.empty());
     }
 
-    Failure saying(String other) {
-        return new Failure(reason, mayPass, other, nodes, code, retryAfter);
+    FailureFacts saying(String other) {
+        return new FailureFacts(reason, mayPass, other, nodes, code, retryAfter);
     }
 
-    Failure about(String subject) {
+    FailureFacts about(String subject) {
         return saying(subject + ": " + message);
     }
 
-    Failure lasting() {
-        return new Failure(reason, false, message, nodes, code, retryAfter);
+    FailureFacts lasting() {
+        return new FailureFacts(reason, false, message, nodes, code, retryAfter);
     }
 }

@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /** A network of the validators alice, bob, charlie and dave on free ports, for the tests of one class. */
-final class Devnet implements AutoCloseable {
+final class TestDevnet implements AutoCloseable {
     private final Path directory;
     private final Process process;
 
     /** Returns once the validators take writes. */
-    Devnet(Path directory) throws IOException, InterruptedException {
+    TestDevnet(Path directory) throws IOException, InterruptedException {
         this.directory = directory;
         Path output = directory.resolve("devnet.log");
         this.process = new ProcessBuilder(

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The appends to one log that have no outcome yet, in their order, and a failure of which nobody may have learnt. Not thread-safe. */
-final class Backlog {
+final class ProducerBacklog {
     private final Deque<PendingAppend<?>> waiting = new ArrayDeque<>();
 
     // These count appends. Those that are taken but not settled are having their futures completed.

@@ -6,11 +6,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** An entry of a log, which a receipt has proven. Immutable. */
-public final class Entry {
+public final class ProvenEntry {
     private final LogEntry entry;
     private final LogPosition position;
 
-    Entry(LogEntry entry, LogPosition position) {
+    ProvenEntry(LogEntry entry, LogPosition position) {
         this.entry = entry;
         this.position = position;
     }
@@ -58,7 +58,7 @@ public final class Entry {
     /** Two entries are equal if they are the same entry of the same history. */
     @Override
     public boolean equals(Object other) {
-        return other instanceof Entry that && position.equals(that.position);
+        return other instanceof ProvenEntry that && position.equals(that.position);
     }
 
     @Override

@@ -1,7 +1,7 @@
 version: 2
 updates:
   - package-ecosystem: maven
-    directories: ["/", "/examples/escrow", "/examples/escrow/plugin"]
+    directories: ["/", "/examples/escrow", "/examples/escrow/plugin", "/tests/lint"]
     schedule:
       interval: weekly
     groups:
@@ -31,6 +31,15 @@ updates:
       patches:
         update-types: [patch]
 
+  - package-ecosystem: npm
+    directory: /tests/lint
+    schedule:
+      interval: monthly
+    # Its package.json says why these stay at old versions.
+    ignore:
+      - dependency-name: "*"
+        update-types: ["version-update:semver-major"]
+
   - package-ecosystem: pip
     directory: /sdk/python
     schedule:
@@ -40,7 +49,7 @@ updates:
         update-types: [patch]
 
   - package-ecosystem: gomod
-    directory: /sdk/go
+    directories: ["/sdk/go", "/tests/lint"]
     schedule:
       interval: weekly
     groups:

@@ -15,7 +15,6 @@ class ClientBenchmarkTest {
         ClientPackages.succeed(ClientPackages.withPython(Shell.in(directory)), ClientPackages.PYTHON, """
                 drivers=../../tests/client-benchmark
                 shellcheck ../../scripts/client-benchmark
-                python3 -m ruff check --no-cache --config pyproject.toml $drivers/driver.py
                 python3 -m ruff format --check --no-cache --config pyproject.toml $drivers/driver.py
                 python3 -m mypy --cache-dir /dev/null $drivers/driver.py
                 test -z "$("$(go env GOROOT)/bin/gofmt" -l $drivers)"

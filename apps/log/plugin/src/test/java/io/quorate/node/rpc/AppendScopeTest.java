@@ -36,9 +36,10 @@ class AppendScopeTest extends TokenFixture {
     }
 
     private List<Integer> appendErrors(String log) {
+        batches++;
         return List.of(
                 error("log.append", "['" + log + "','x']"),
-                error("log.appendBatch", "['" + log + "',[{'id':'" + batches++ + "','data':'x'}]]"));
+                error("log.appendBatch", "['" + log + "',[{'id':'" + batches + "','data':'x'}]]"));
     }
 
     private int error(String method, String params) {

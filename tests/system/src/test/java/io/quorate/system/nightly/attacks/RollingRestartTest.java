@@ -133,6 +133,7 @@ class RollingRestartTest {
     }
 
     private void write(InProcessCluster cluster, ClusterNode node) throws InterruptedException {
-        cluster.succeed(node.write("key-" + written++, "value"));
+        cluster.succeed(node.write("key-" + written, "value"));
+        written++;
     }
 }

@@ -79,6 +79,8 @@ public final class Chain implements Application {
 
     private final ChainRules rules;
     private final ModuleVersions modules;
+    private final InclusionRules inclusion;
+    private final Admission admission;
     private final ExecutionTimer timer;
     private final OpenPeriod openPeriod = new OpenPeriod();
 
@@ -117,12 +119,16 @@ public final class Chain implements Application {
         this.rules =
                 new ChainRules(genesis, new KeySchemes(votes, transactions), Verifier.of(genesis, votes, transactions));
         this.modules = new ModuleVersions(rules, modules, errors);
+        this.inclusion = new InclusionRules(rules, this.modules, this::balances);
+        this.admission = new Admission(rules, this.modules, inclusion);
         this.timer = ExecutionTimer.NONE;
     }
 
     private Chain(Chain chain, ExecutionTimer timer) {
         this.rules = chain.rules;
         this.modules = chain.modules;
+        this.inclusion = chain.inclusion;
+        this.admission = chain.admission;
         this.timer = timer;
     }
 
@@ -175,10 +181,6 @@ public final class Chain implements Application {
         return modules.tryUpgrade(state, upgrade);
     }
 
-    private Rejection missingModule(ReadableState state) {
-        return unsupported(state)
-                .orElseGet(() -> new Rejection(RejectionCode.UPGRADE_REQUIRED, "this node lacks a module"));
-    }
 
     /**
      * {@inheritDoc}
@@ -208,7 +210,7 @@ public final class Chain implements Application {
     public Answer query(ReadableState state, Height height, BlockTime time, String module, ByteString request) {
         Optional<Router> router = modules.of(state);
         if (router.isEmpty()) {
-            return new Answer.Rejected(missingModule(state));
+            return new Answer.Rejected(modules.missingModule(state));
         }
         try {
             return router.get()
@@ -243,12 +245,12 @@ public final class Chain implements Application {
         });
         Senders senders = new Senders(parent, modules.forBlock(parent));
         Optional<Rejection> invalid =
-                checkTransactions(senders, context.time(), transactions).or(() -> checkReplays(parent, transactions));
+                inclusion.checkTransactions(senders, context.time(), transactions).or(() -> InclusionRules.checkReplays(parent, transactions));
         if (invalid.isPresent()) {
             return new Outcome.Invalid(invalid.get());
         }
         BlockExecutor block =
-                new BlockExecutor(parent, senders, modules, context, spending(parent, context.time()), timer);
+                new BlockExecutor(parent, senders, modules, context, inclusion.spending(parent, context.time()), timer);
         if (workPerSource.isPresent()) {
             fill(block, senders, transactions, workPerSource.get());
             return block.finish(rules.genesis(), openPeriod);
@@ -268,61 +270,6 @@ public final class Chain implements Application {
         return block.finish(rules.genesis(), openPeriod);
     }
 
-    /** Checks the transactions of a block against every rule that needs neither their execution nor the index. */
-    private Optional<Rejection> checkTransactions(Senders senders, BlockTime time, List<Transaction> transactions) {
-        Set<TransactionId> ids = new LinkedHashSet<>();
-        int evidenceCount = 0;
-        for (Transaction transaction : transactions) {
-            Optional<Rejection> rejection =
-                    checkExpiryAndSize(time, transaction).or(() -> checkSenderAndBalance(senders, time, transaction));
-            if (rejection.isPresent()) {
-                return rejection;
-            }
-            if (!ids.add(transaction.id())) {
-                return Rejection.because(
-                        RejectionCode.ALREADY_EXECUTED, transaction + " is in the block more than once");
-            }
-            evidenceCount += isEvidence(transaction) ? 1 : 0;
-            if (evidenceCount > MAX_EVIDENCE_PER_BLOCK) {
-                return Rejection.because(
-                        BlockDefect.TOO_MUCH_EVIDENCE,
-                        "more than " + MAX_EVIDENCE_PER_BLOCK + " transactions of the block bring evidence");
-            }
-        }
-        return Optional.empty();
-    }
-
-    /**
-     * Checks that no transaction of a block has executed before. All nodes must agree on the result, so a node that
-     * cannot read its index searches the state for those transactions instead. That is slow, and is done once for the
-     * block.
-     */
-    private static Optional<Rejection> checkReplays(MerkleState parent, List<Transaction> transactions) {
-        Set<TransactionId> unindexed = new LinkedHashSet<>();
-        for (Transaction transaction : transactions) {
-            try {
-                Optional<Rejection> replay = checkReplay(parent, transaction);
-                if (replay.isPresent()) {
-                    return replay;
-                }
-            } catch (StorageException e) {
-                unindexed.add(transaction.id());
-            }
-        }
-        return TransactionWindow.findListed(parent, unindexed)
-                .map(id -> new Rejection(RejectionCode.ALREADY_EXECUTED, "transaction " + id + " has executed before"));
-    }
-
-    /**
-     * Checks in the transaction index that a transaction has not executed before.
-     *
-     * @throws StorageException if the index cannot be read
-     */
-    private static Optional<Rejection> checkReplay(ReadableState parent, Transaction transaction) {
-        return parent.hasExecuted(transaction)
-                ? Rejection.because(RejectionCode.ALREADY_EXECUTED, transaction + " has executed before")
-                : Optional.empty();
-    }
 
     /** Fills a leader's block. It omits what cannot be paid for, and what exceeds its member's share of the work. */
     private static void fill(
@@ -345,16 +292,16 @@ public final class Chain implements Application {
     // ledger.md, Transactions: at most once, and only up to its expiry, at most 1 h of block time ahead
     @Override
     public Optional<Rejection> checkInclusion(ReadableState parent, BlockTime time, Transaction transaction) {
-        return checkInclusion(senders(parent), time, transaction);
+        return inclusion.checkInclusion(inclusion.senders(parent), time, transaction);
     }
 
     @Override
     public Checks checks(ReadableState state) {
-        Senders senders = senders(state);
+        Senders senders = inclusion.senders(state);
         return new Checks() {
             @Override
             public Optional<Rejection> checkInclusion(BlockTime time, Transaction transaction) {
-                return Chain.this.checkInclusion(senders, time, transaction);
+                return inclusion.checkInclusion(senders, time, transaction);
             }
 
             @Override
@@ -364,106 +311,27 @@ public final class Chain implements Application {
 
             @Override
             public Optional<Rejection> checkAdmission(BlockTime time, Transaction transaction) {
-                return Chain.this.checkAdmission(senders, time, transaction);
+                return admission.checkAdmission(senders, time, transaction);
             }
         };
     }
 
-    private Optional<Rejection> checkInclusion(Senders senders, BlockTime time, Transaction transaction) {
-        try {
-            Optional<Rejection> rejection =
-                    checkExpiryAndSize(time, transaction).or(() -> checkReplay(senders.state(), transaction));
-            if (rejection.isPresent()) {
-                return rejection;
-            }
-        } catch (StorageException e) {
-            // Most of the index is history, whose damage must not stop the node. A single transaction is not worth a
-            // search of the state, since another node can take it.
-            return Rejection.because(
-                    RejectionCode.INTERNAL,
-                    "this node cannot read its transaction index: submit the transaction to another node");
-        }
-        return checkSenderAndBalance(senders, time, transaction);
-    }
-
-    private Optional<Rejection> checkExpiryAndSize(BlockTime time, Transaction transaction) {
-        Optional<Rejection> untimely = transaction.checkExpiry(time);
-        if (untimely.isPresent()) {
-            return untimely;
-        }
-        if (transaction.size() > Transaction.MAX_BYTES
-                && (transaction.size() > rules.verifier().maxEvidenceBytes()
-                        // Only evidence passes, whatever the modules.
-                        || check(modules.newest(), transaction, (module, call) -> {})
-                                .isPresent())) {
-            return Optional.of(tooLong(transaction));
-        }
-        return Optional.empty();
-    }
-
-    private Optional<Rejection> checkSenderAndBalance(Senders senders, BlockTime time, Transaction transaction) {
-        Sender sender = senders.get(transaction.sender());
-        return denial(sender, transaction)
-                .or(() -> sender.active()
-                        .flatMap(key -> checkBalance(
-                                senders, time, Payer.general(key.member().getName())))
-                        // A transaction of the reserved lane may be free, or be paid by an owner. Only executing it
-                        // shows which, so a used-up balance does not exclude it here.
-                        .filter(usedUp -> senders.kind(transaction) == Share.Kind.GENERAL));
-    }
 
     @Override
     public Optional<Rejection> checkSender(ReadableState state, Transaction transaction) {
-        return denial(new Members(state).sender(transaction.sender()), transaction);
+        return inclusion.denial(new Members(state).sender(transaction.sender()), transaction);
     }
 
-    private Optional<Rejection> denial(Sender sender, Transaction transaction) {
-        return SenderRights.denial(sender, transaction).map(Chain::rejection);
-    }
 
     /** The members' balances on a state, under the budget of the block that follows it. */
     public Balances balances(ReadableState state) {
         return new Balances(state, configuration(state).parameters().storageBudget());
     }
 
-    private BlockSpending spending(ReadableState parent, BlockTime time) {
-        return new BlockSpending(balances(parent), time);
-    }
-
-    private Optional<Rejection> checkBalance(Senders senders, BlockTime time, Payer payer) {
-        // This runs for every transaction, so it reads the parameters only if they can matter.
-        return senders.wasUsedUp(payer) ? spending(senders.state(), time).check(payer) : Optional.empty();
-    }
 
     @Override
     public Optional<Rejection> checkBudget(ReadableState state, BlockTime time, Transaction transaction) {
-        Senders senders = senders(state);
-        Sender sender = senders.get(transaction.sender());
-        Optional<Rejection> usedUp = sender.active().stream()
-                .flatMap(key -> StorageCosts.possiblePayers(key, senders.kind(transaction), transaction).stream())
-                .flatMap(payer -> checkBalance(senders, time, payer).stream())
-                .findFirst();
-        if (usedUp.isEmpty() || senders.kind(transaction) == Share.Kind.GENERAL) {
-            return usedUp;
-        }
-        Optional<GovernanceProto.SignedOwnerRequest> signed =
-                Governance.signedRequest(transaction.operations().get(0));
-        if (signed.isPresent()) {
-            GovernanceProto.OwnerRequest request =
-                    OwnerRequests.decode(signed.get().getRequest());
-            // The owner pays for an authentic request whether it succeeds or fails, so checking the owner's balance is
-            // enough. This avoids a trial execution, which for the approval of a proposal can take all the work of a
-            // transaction.
-            if (!StorageCosts.onlyRevokes(request)
-                    && checkOwnerRequest(state, time, signed.get()).isEmpty()) {
-                return checkBalance(senders, time, Payer.governance(request.getMember()));
-            }
-        }
-        return modules.of(state).flatMap(router -> {
-            ExecutionScope scope = BlockExecutor.scope(state, transaction);
-            TransactionResult result = trial(router, scope, state, time, transaction, sender);
-            return spending(state, time).charge(state, sender, senders.kind(transaction), transaction, scope, result);
-        });
+        return admission.checkBudget(state, time, transaction);
     }
 
     /**
@@ -476,25 +344,15 @@ public final class Chain implements Application {
     public Optional<Rejection> tryTransaction(ReadableState state, BlockTime time, Transaction transaction) {
         Optional<Router> router = modules.of(state);
         if (router.isEmpty()) {
-            return Optional.of(missingModule(state));
+            return Optional.of(modules.missingModule(state));
         }
         Sender sender = new Members(state).sender(transaction.sender());
-        TransactionResult result = trial(router.get(), new ExecutionScope(state), state, time, transaction, sender);
+        TransactionResult result = Admission.trial(router.get(), new ExecutionScope(state), state, time, transaction, sender);
         return result instanceof TransactionResult.Failed failed
                 ? Optional.of(new Rejection(failed.code(), schemas().message(failed)))
                 : Optional.empty();
     }
 
-    private static TransactionResult trial(
-            Router router,
-            ExecutionScope scope,
-            ReadableState state,
-            BlockTime time,
-            Transaction transaction,
-            Sender sender) {
-        BlockContext block = PastSets.trialBlock(state, PastSets.of(state).current(), time, false);
-        return new TransactionExecutor(router, scope, transaction).execute(block, sender);
-    }
 
     /**
      * Why a well-formed owner request is not authentic on a state, so that no node should carry it; empty if it is. Its
@@ -502,26 +360,14 @@ public final class Chain implements Application {
      */
     public Optional<Rejection> checkOwnerRequest(
             ReadableState state, BlockTime time, GovernanceProto.SignedOwnerRequest signed) {
-        try {
-            OwnerAuthentication.requireSigned(
-                    OwnerAuthentication.requireNext(
-                            rules.chain(), new Members(state), time, OwnerRequests.decode(signed.getRequest())),
-                    signed,
-                    rules.schemes());
-            return Optional.empty();
-        } catch (RejectedException e) {
-            return Optional.of(rejection(e));
-        }
+        return admission.checkOwnerRequest(state, time, signed);
     }
 
     @Override
     public Optional<Share> share(ReadableState state, Transaction transaction) {
-        return senders(state).share(transaction);
+        return inclusion.senders(state).share(transaction);
     }
 
-    private Senders senders(ReadableState state) {
-        return new Senders(state, modules.of(state));
-    }
 
     @Override
     public List<String> modulesCalledBy(Transaction transaction) {
@@ -531,82 +377,13 @@ public final class Chain implements Application {
                 .toList();
     }
 
-    /** Checks the operations without state, and passes on those that are valid, with the names of their modules. */
-    private Optional<Rejection> check(Router router, Transaction transaction, BiConsumer<String, Router.Call> valid) {
-        if (transaction.size() > Transaction.MAX_BYTES && !isEvidence(transaction)) {
-            return Optional.of(tooLong(transaction));
-        }
-        try {
-            for (byte[] bytes : transaction.operations()) {
-                ChainProto.Operation operation = Operation.envelope(bytes);
-                valid.accept(
-                        operation.getModule(),
-                        router.decode(operation, transaction.operations().size() == 1));
-            }
-            return Optional.empty();
-        } catch (IllegalArgumentException e) {
-            return Optional.of(
-                    new Rejection(ChainFailures.MALFORMED_OPERATION.code(), "malformed operation: " + e.getMessage()));
-        } catch (RejectedException e) {
-            return Optional.of(rejection(e));
-        }
-    }
-
-    /**
-     * Only evidence may exceed the normal length: it may contain the longest normal transaction, or two certificates.
-     */
-    private static Rejection tooLong(Transaction transaction) {
-        return new Rejection(
-                RejectionCode.TOO_LONG,
-                transaction + " has " + transaction.size() + " bytes, at most " + Transaction.MAX_BYTES);
-    }
 
     @Override
     public Optional<Rejection> checkAdmission(ReadableState last, BlockTime time, Transaction transaction) {
-        return checkAdmission(senders(last), time, transaction);
+        return admission.checkAdmission(inclusion.senders(last), time, transaction);
     }
 
-    private Optional<Rejection> checkAdmission(Senders senders, BlockTime time, Transaction transaction) {
-        ReadableState last = senders.state();
-        // Classes that a fault has left unusable are loaded anew.
-        Optional<Router> found = senders.modules().filter(modules::isLoaded).or(() -> modules.of(last));
-        if (found.isEmpty()) {
-            return Optional.of(missingModule(last));
-        }
-        Router router = found.get();
-        Map<String, List<Router.Call>> calls = new LinkedHashMap<>();
-        Optional<Rejection> invalid = check(
-                router,
-                transaction,
-                (module, call) ->
-                        calls.computeIfAbsent(module, name -> new ArrayList<>()).add(call));
-        if (invalid.isPresent()) {
-            // A malformed transaction is refused here. In a block it would only fail, but every node would have to
-            // store it.
-            return invalid;
-        }
-        try {
-            if (isEvidence(transaction)) {
-                // consensus.md, Evidence: a node neither stores nor relays evidence that can punish nobody
-                EvidenceRules.admit(
-                        last,
-                        time,
-                        SubmitEvidence.decode(Operation.envelope(
-                                                transaction.operations().get(0))
-                                        .getCall())
-                                .evidence());
-            }
-            ExecutionScope scope = new ExecutionScope(last);
-            calls.forEach((name, own) -> router.host(name).ifPresent(host -> host.admit(scope, time, own)));
-            // The caller has called checkInclusion for all other transactions, with a later time than that of the last
-            // block.
-            return senders.share(transaction).filter(Share::lane).isPresent()
-                    ? checkBudget(last, time, transaction)
-                    : Optional.empty();
-        } catch (RejectedException e) {
-            return Optional.of(rejection(e));
-        }
-    }
+
 
     /**
      * Encodes the operation that submits evidence. It must be alone in its transaction; any key that may send
@@ -636,7 +413,7 @@ public final class Chain implements Application {
         }
     }
 
-    private static Rejection rejection(RejectedException rejection) {
+    static Rejection rejection(RejectedException rejection) {
         return new Rejection(rejection.failure().code(), rejection.getMessage());
     }
 }

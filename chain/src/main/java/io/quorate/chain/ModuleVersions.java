@@ -110,6 +110,11 @@ final class ModuleVersions {
                 .or(() -> due(state).flatMap(upgrade -> lacks(executing, state, upgrade)));
     }
 
+    Rejection missingModule(ReadableState state) {
+        return unsupported(state)
+                .orElseGet(() -> new Rejection(RejectionCode.UPGRADE_REQUIRED, "this node lacks a module"));
+    }
+
     /** Why this node is not ready for an upgrade: it lacks code, or the latest trial has failed. */
     Optional<Rejection> unsupported(ReadableState state, GovernanceProto.Upgrade upgrade) {
         return lacks(reading, state, upgrade)

@@ -108,7 +108,7 @@ final class Maintenance implements AutoCloseable {
         if (!demand.diskLow() && merging.isDone() && ++sinceMerging >= MERGE_TICKS) {
             sinceMerging = 0;
             merging = enqueue(() -> {
-                store.mergeSmallTables();
+                store.pruner().mergeSmallTables();
                 return true;
             });
             logFailure(merging);
@@ -122,11 +122,11 @@ final class Maintenance implements AutoCloseable {
         boolean removing =
                 !pruning.isDone() || retention.filter(Retention::hasMore).isPresent();
         if (!removing
-                && store.canReclaimSpace()
+                && store.pruner().canReclaimSpace()
                 && (reclaiming.isCompletedExceptionally() ? ++sinceReclaiming >= RETRY_TICKS : reclaiming.isDone())) {
             sinceReclaiming = 0;
             reclaiming = enqueue(() -> {
-                store.reclaimSpace();
+                store.pruner().reclaimSpace();
                 return true;
             });
             logFailure(reclaiming);
@@ -218,11 +218,11 @@ final class Maintenance implements AutoCloseable {
 
     private Removal remove(Height below, boolean lastBatch) {
         taskTarget = new Height(Math.min(below.number(), store.oldest().number() + MAX_PRUNED));
-        int removed = store.pruneBlocks(below, MAX_PRUNED);
+        int removed = store.pruner().pruneBlocks(below, MAX_PRUNED);
         Height oldest = store.oldest();
         boolean more = below.isAfter(oldest);
         if (removed > 0 && !more && lastBatch) {
-            store.reclaimSpace();
+            store.pruner().reclaimSpace();
             LOG.info("pruned old blocks; the oldest is now {}", oldest);
         }
         return new Removal(oldest, removed, more);

@@ -152,7 +152,7 @@ class StoreCheckTest {
         Genesis genesis = config.genesis();
         try (BasePath base = BasePath.open(config.storage().basePath())) {
             try (RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL)) {
-                store.reclaimSpace(); // writes all columns to table files
+                store.pruner().reclaimSpace(); // writes all columns to table files
             }
             List<Path> tables;
             try (Stream<Path> files = Files.list(base.root().resolve("db"))) {

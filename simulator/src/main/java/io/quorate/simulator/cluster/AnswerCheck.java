@@ -56,7 +56,7 @@ final class AnswerCheck {
             answered(from.number(), response.block());
         } else if (message instanceof Message.VoteMessage vote
                 && vote.vote().subject().kind() == VoteKind.NOTARIZE
-                && from.isOwn(vote.vote())) {
+                && from.keys().isOwn(vote.vote())) {
             end(toSend, from.number(), vote.vote().subject().block());
         }
     }

@@ -255,7 +255,7 @@ final class Connections implements Network {
         return switch (message.kind()) {
             case BLOCK_RESPONSE, BLOCK_TRANSACTIONS -> true;
             case PROPOSAL, COMPACT_PROPOSAL ->
-                message.carriedVote().filter(node::isOwn).isEmpty();
+                message.carriedVote().filter(node.keys()::isOwn).isEmpty();
             default -> false;
         };
     }
@@ -273,7 +273,7 @@ final class Connections implements Network {
         node.byzantineBehavior().ifPresent(byzantineBehavior -> byzantineBehavior.sent(message));
         if (node.isHonest()) {
 
-            message.carriedVote().filter(node::isOwn).ifPresent(this::check);
+            message.carriedVote().filter(node.keys()::isOwn).ifPresent(this::check);
         }
     }
 
@@ -326,7 +326,7 @@ final class Connections implements Network {
         boolean isValidator = node.replica()
                 .map(Replica::epochSets)
                 .flatMap(sets -> sets.get(sets.latest()))
-                .flatMap(set -> set.indexOf(other.key()))
+                .flatMap(set -> set.indexOf(other.keys().key()))
                 .isPresent();
         Reputation.Sanction sanction = reputation.penalize(other.id(), peerFault, isValidator);
         if (isValidator

@@ -88,7 +88,7 @@ final class ExpectedEvidence {
     }
 
     private boolean isSentByAuthor(SimulatedNode from, Vote vote) {
-        return key(vote).filter(from.key()::equals).isPresent();
+        return key(vote).filter(from.keys().key()::equals).isPresent();
     }
 
     private Optional<PublicKey> key(Vote vote) {

@@ -81,8 +81,8 @@ final class FaultInjector {
                     drift.node(),
                     node -> node.clock().drift(drift.perMillion(), world.queue().now()));
         } else if (fault instanceof Fault.SlowDisk slow) {
-            each(slow.node(), node -> node.setSyncTime(slow.syncMillis() * 1_000));
-            at(slow.untilMillis(), () -> each(slow.node(), node -> node.setSyncTime(0)));
+            each(slow.node(), node -> node.steps().setSyncTime(slow.syncMillis() * 1_000));
+            at(slow.untilMillis(), () -> each(slow.node(), node -> node.steps().setSyncTime(0)));
         } else if (fault instanceof Fault.StalledDisk stalled) {
             each(stalled.node(), node -> node.stallDisk(stalled.untilMillis() * 1_000));
         } else if (fault instanceof Fault.DamagedHistory damaged) {
@@ -90,11 +90,11 @@ final class FaultInjector {
         } else if (fault instanceof Fault.DiskFull full) {
             each(full.node(), node -> node.fillDisk(Duration.ofMillis(full.downMillis())));
         } else if (fault instanceof Fault.BitRot rot) {
-            each(rot.node(), SimulatedNode::corruptJournal);
+            each(rot.node(), node -> node.diskChanges().corruptJournal());
         } else if (fault instanceof Fault.Checkpoints checkpoints) {
             world.machines().forEach(node -> node.deferredState().checkpointEvery(checkpoints.blocks()));
         } else if (fault instanceof Fault.CorruptCheckpoint rot) {
-            each(rot.node(), node -> node.corruptCheckpoint(Duration.ofMillis(rot.downMillis())));
+            each(rot.node(), node -> node.diskChanges().corruptCheckpoint(Duration.ofMillis(rot.downMillis())));
         } else if (fault instanceof Fault.SnapshotJoin join) {
             each(join.node(), node -> node.sync().ifPresent(sync -> sync.rejoin(Duration.ofMillis(join.downMillis()))));
         } else if (fault instanceof Fault.SyncCrash crash) {
@@ -105,15 +105,15 @@ final class FaultInjector {
                     node -> node.sync().ifPresent(sync -> sync.server().behave(faulty.behavior())));
         } else if (fault instanceof Fault.DiskLost lost) {
             Duration down = Duration.ofMillis(lost.downMillis());
-            each(lost.node(), node -> node.replaceDisk(down, "loses its disk", DiskCopy.EMPTY));
+            each(lost.node(), node -> node.diskChanges().replaceDisk(down, "loses its disk", DiskCopy.EMPTY));
         } else if (fault instanceof Fault.StaleCopy stale) {
             Duration down = Duration.ofMillis(stale.downMillis());
             each(stale.node(), node -> {
-                DiskCopy copy = node.copyDisk();
-                at(stale.atMillis(), () -> node.replaceDisk(down, "is stopped for an old copy of its disk", copy));
+                DiskCopy copy = node.diskChanges().copyDisk();
+                at(stale.atMillis(), () -> node.diskChanges().replaceDisk(down, "is stopped for an old copy of its disk", copy));
             });
         } else if (fault instanceof Fault.Moved moved) {
-            each(moved.node(), node -> node.move(Duration.ofMillis(moved.downMillis())));
+            each(moved.node(), node -> node.diskChanges().move(Duration.ofMillis(moved.downMillis())));
         } else if (fault instanceof Fault.LateLink late) {
             world.topology().restrictTo(late.node(), late.node());
             at(late.untilMillis(), () -> world.topology().endRestriction(late.node()));

@@ -50,7 +50,7 @@ final class LivenessPhase {
         long end = world.queue().now() + MAX_WAIT_MICROS;
         while (!allAreUp()) {
             world.honest().stream()
-                    .filter(node -> !node.isRunning() && !node.isReplaced())
+                    .filter(node -> !node.isRunning() && !node.keys().isReplaced())
                     .findFirst()
                     .ifPresent(node -> {
                         throw new Violation(

@@ -124,7 +124,7 @@ final class ReplicaObserver implements Observer {
 
     @Override
     public void refused(VoteSubject subject, Rejection rejection) {
-        if (!node.isBarredByImport(subject.round())) {
+        if (!node.diskChanges().isBarredByImport(subject.round())) {
             world.checker().refused(node.validator(), subject, rejection.message());
         }
     }
@@ -178,7 +178,7 @@ final class ReplicaObserver implements Observer {
 
     /** A signer's vote is durable at the signer, and may have been cast through another node. */
     private boolean mustBeInJournal(Vote vote) {
-        return node.isOwn(vote) && !node.signerLink().isRemote();
+        return node.keys().isOwn(vote) && !node.signerLink().isRemote();
     }
 
     /** Checks that the state after a block has the root that its header names. */

@@ -59,7 +59,7 @@ record SignerIntruder(World world, SimulatedNode node, SimulatedSigner signer) {
         var unused = signer.call(client, new SignerCall.Open(world.genesis().chain(), NodeStanding.FINALIZING));
         Map<VoteSubject, Signature> signatures = new TreeMap<>();
         for (VoteSubject subject : subjects) {
-            signer.call(client, new SigningRequest.OfVote(node.key(), subject, Optional.empty()))
+            signer.call(client, new SigningRequest.OfVote(node.keys().key(), subject, Optional.empty()))
                     .ifPresent(reply -> {
                         if (reply instanceof SignerReply.Signed signed) {
                             signatures.put(subject, signed.signature());
@@ -72,7 +72,7 @@ record SignerIntruder(World world, SimulatedNode node, SimulatedSigner signer) {
 
     private void publish(VoteSubject subject, Signature signature) {
         node.set(subject.round().epoch())
-                .flatMap(set -> set.indexOf(node.key()))
+                .flatMap(set -> set.indexOf(node.keys().key()))
                 .ifPresent(index -> {
                     Message vote = new Message.VoteMessage(new Vote(subject, index, signature));
                     world.machines().stream()

@@ -64,13 +64,9 @@ import java.util.stream.Stream;
 
 /** One simulated node: a replica with its disk and clock. The disk survives restarts of the replica. */
 final class SimulatedNode implements CheckedNode {
-    private static final int TICKS_BETWEEN_CHECKS = 4;
-    private static final Duration RESTART_DOWNTIME = Duration.ofMillis(20);
-    private static final long ADVERSARY_TICK_MICROS = 100_000;
+    static final Duration RESTART_DOWNTIME = Duration.ofMillis(20);
     private static final long BYZANTINE_RESTART_DELAY_MICROS = 1_000_000;
 
-    /** network.md, Shares: a member can open 40 connections a second. */
-    private static final long RECONNECT_MICROS = 25_000;
 
     private final World world;
     private final int number;
@@ -87,15 +83,16 @@ final class SimulatedNode implements CheckedNode {
     private final VotePrerequisites prerequisites;
     private final JustificationCheck justifications;
     private final Clock clock;
-    private final Optional<ByzantineBehavior> byzantineBehavior;
+    private final Optional<ByzantineRole> role;
     private final ResendCheck resendCheck;
     private final Penalties penalties = new Penalties(store, this::set);
-    private final ExpectedEvidence expectedEvidence;
+    private final NodeKeys keys;
+    private final DiskChanges diskChanges;
+    private final CheckedSteps steps;
     private final Connections connections;
     private final Routes routes;
     private final List<BehaviorKind> behaviors;
     private final AnswerCheck answers;
-    private final Optional<LinkFlood> flood;
     private final ReplicaObserver replicaObserver;
     private final LostVotes lostVotes;
     private final SignerLink signerLink;
@@ -110,23 +107,18 @@ final class SimulatedNode implements CheckedNode {
     /** What it runs instead of {@link #application} until it gets the upgrade. */
     private Optional<SharedGenesis> outdated;
 
-    private Signer signer;
-    private boolean holdsLaterKey;
     private UnaryOperator<ReplicaConfig> options = config -> config;
     private Optional<Replica> replica = Optional.empty();
     private Optional<VirtualThreads> threads = Optional.empty();
     private ResponseFilter responses;
     private long busyMicros;
     private int incarnation;
-    private int ticks;
-    private long syncMicros;
     private boolean powerLoss;
     private long downMicros;
     /** Number of calls to disk and network after which the next start is killed, if it is. */
     private OptionalInt killDuringStart = OptionalInt.empty();
 
     private boolean lost;
-    private Round importedFloor = Round.GENESIS;
     /** Whether the replica stopped with an error, permanently. */
     private boolean halted;
 
@@ -137,7 +129,7 @@ final class SimulatedNode implements CheckedNode {
         this.number = number;
         this.validator = validator;
         this.id = World.peerId(number);
-        this.signer = world.keys().of(validator).first();
+        this.keys = new NodeKeys(world, this);
         this.application = isHonest
                 ? world.application()
                 : leaderState.watching(world.application().withholdingNothing(), world.genesis());
@@ -148,9 +140,10 @@ final class SimulatedNode implements CheckedNode {
         this.journal = new SimulatedJournal(world, "node " + number, disk, () -> awaitStep(Fault.Step.SYNC));
         this.clock = new Clock(world.genesis().time().millis());
         this.resendCheck = new ResendCheck(journal::durable);
-        this.expectedEvidence = new ExpectedEvidence(world, this);
+        ExpectedEvidence expectedEvidence = new ExpectedEvidence(world, this);
         this.lostVotes = new LostVotes(world, this);
-        this.signerLink = new SignerLink(world, this, this::votingKeys);
+        this.signerLink = new SignerLink(world, this, () -> keys.votingKeys(lostVotes));
+        this.diskChanges = new DiskChanges(world, this, lostVotes);
         this.prerequisites = new VotePrerequisites(journal::durable, store);
         this.justifications = new JustificationCheck(
                 validator,
@@ -166,6 +159,7 @@ final class SimulatedNode implements CheckedNode {
         this.answers = new AnswerCheck(world, this);
         this.connections = new Connections(world, this, prerequisites, resendCheck, lostVotes);
         this.replicaObserver = new ReplicaObserver(world, this, connections, expectedEvidence);
+        this.steps = new CheckedSteps(world, this, connections, resendCheck, expectedEvidence, replicaObserver);
         this.cores = new VirtualCores(world, this, isHonest);
         this.wakeDelays = SeededRandom.of(seed, "pauses " + number);
         this.heuristics = world.scenario()
@@ -178,10 +172,7 @@ final class SimulatedNode implements CheckedNode {
         this.scope =
                 (isFullNode() ? ResourceScope.nodesOf(owner) : ResourceScope.validatorOf(owner)).connection(id.text());
         this.responses = new ResponseFilter(connections, PeerLimits.ofValidators(() -> 0));
-        this.byzantineBehavior = isHonest ? Optional.empty() : Optional.of(newBehavior(adversaryContext()));
-        this.flood = byzantineBehavior
-                .filter(any -> behaves(BehaviorKind.FLOOD))
-                .map(behavior -> new LinkFlood(world, this, behavior.self()));
+        this.role = isHonest ? Optional.empty() : Optional.of(new ByzantineRole(world, this, connections, application, leaderState, behaviors));
         this.sync = world.scenario().pruning().map(settings -> new SimulatedSync(world, this, connections, settings));
         store.onCommit(this::committed);
         sync.ifPresent(any -> store.onWrite(world.archive()::add));
@@ -197,80 +188,6 @@ final class SimulatedNode implements CheckedNode {
         }
     }
 
-    private ByzantineBehavior newBehavior(AdversaryContext self) {
-        List<Adversary> adversaries = new ArrayList<>();
-        behaviors.forEach(kind -> adversaries.add(Adversaries.of(kind, self)));
-        adversaries.add(Adversaries.of(
-                world.scenario().moves().stream().map(Rule::parse).toList(), self));
-        if (world.hasMotions()) {
-            adversaries.add(new StaleEvidenceSender(self));
-        }
-        return new ByzantineBehavior(self, adversaries);
-    }
-
-    private AdversaryContext adversaryContext() {
-        return new AdversaryContext(
-                validator,
-                world.genesis().chain(),
-                world.genesis().validators(),
-                this::set,
-                signer,
-                world.keys().of(validator).operator(),
-                SeededRandom.of(world.scenario().seed(), "liar " + number),
-                connections::sendForged,
-                new OwnNode());
-    }
-
-    private final class OwnNode implements AdversaryContext.OwnNode {
-        @Override
-        public OptionalInt leader(Round round) {
-            return replica.flatMap(running -> running.leader(round))
-                    .map(index -> world.nodeOf(round.epoch(), index))
-                    .orElse(OptionalInt.empty());
-        }
-
-        @Override
-        public int blockLimit() {
-            return world.genesis().limits().bytes();
-        }
-
-        @Override
-        public void submit(Transaction transaction) {
-            world.clients().submitSoon(transaction, SimulatedNode.this);
-        }
-
-        @Override
-        public Optional<Application.Execution> execute(BlockHeader header, List<Transaction> body) {
-            return leaderState.execute(application, store, header, body);
-        }
-
-        @Override
-        public BlockTime now() {
-            return clock.at(world.queue().now());
-        }
-
-        @Override
-        public Optional<Round> round() {
-            return replica.map(Replica::round);
-        }
-
-        @Override
-        public boolean isAlly(int other) {
-            return !world.scenario().isHonest(other);
-        }
-
-        @Override
-        public void reconnect(int to) {
-            world.machinesOf(to)
-                    .forEach(other -> after(0, () -> {
-                        if (isConnected(other)) {
-                            disconnect(other);
-                            other.disconnect(SimulatedNode.this);
-                            after(RECONNECT_MICROS, () -> world.topology().connect(SimulatedNode.this, other));
-                        }
-                    }));
-        }
-    }
 
     // ---- properties
 
@@ -295,19 +212,11 @@ final class SimulatedNode implements CheckedNode {
         return validator >= world.scenario().nodes();
     }
 
-    /** The consensus key that it proves to own when it connects. */
-    Optional<PublicKey> provenKey() {
-        return isFullNode() ? Optional.empty() : Optional.of(key());
-    }
 
     PeerId id() {
         return id;
     }
 
-    /** Its consensus key; for a full node, a key that no set has. */
-    PublicKey key() {
-        return signer.publicKey();
-    }
 
     /** The validator set of an epoch, if that has begun on this node. */
     @Override
@@ -320,18 +229,6 @@ final class SimulatedNode implements CheckedNode {
                         .flatMap(first -> world.archive().set(epoch)));
     }
 
-    /** Whether a vote is of its validator, with a key that it holds. */
-    boolean isOwn(Vote vote) {
-        return set(vote.subject().round().epoch())
-                .flatMap(set -> set.indexOf(key()).or(() -> laterIndex(set)))
-                .filter(vote.validator()::equals)
-                .filter(index -> world.keys().validator(key()) == validator)
-                .isPresent();
-    }
-
-    private Optional<ValidatorIndex> laterIndex(ValidatorSet set) {
-        return holdsLaterKey ? set.indexOf(world.keys().of(validator).later().publicKey()) : Optional.empty();
-    }
 
     /** Whether it connects under changing node keys, and not under its {@link #id}. */
     boolean changesKeys() {
@@ -340,6 +237,18 @@ final class SimulatedNode implements CheckedNode {
 
     boolean behaves(BehaviorKind kind) {
         return behaviors.contains(kind);
+    }
+
+    NodeKeys keys() {
+        return keys;
+    }
+
+    DiskChanges diskChanges() {
+        return diskChanges;
+    }
+
+    CheckedSteps steps() {
+        return steps;
     }
 
     AnswerCheck answers() {
@@ -363,12 +272,12 @@ final class SimulatedNode implements CheckedNode {
     }
 
     boolean isHonest() {
-        return byzantineBehavior.isEmpty();
+        return role.isEmpty();
     }
 
     /** Its Byzantine behavior, if it has one. */
     Optional<ByzantineBehavior> byzantineBehavior() {
-        return byzantineBehavior;
+        return role.map(ByzantineRole::behavior);
     }
 
     /** Whether a Byzantine validator runs another node with the same key. */
@@ -503,9 +412,6 @@ final class SimulatedNode implements CheckedNode {
         cores.block(world.slowMicros(this, step));
     }
 
-    void setSyncTime(long micros) {
-        syncMicros = micros;
-    }
 
     /** Grows with each start and each stop. */
     int incarnation() {
@@ -547,8 +453,8 @@ final class SimulatedNode implements CheckedNode {
             return;
         }
         if (isHonest()) {
-            recoverState();
-            newKey().ifPresent(this::signWith);
+            diskChanges.recoverState();
+            keys.newKey().ifPresent(keys::signWith);
         }
         ReplicaPorts replicaPorts = new ReplicaPorts(
                 responses,
@@ -582,8 +488,8 @@ final class SimulatedNode implements CheckedNode {
         replicaObserver.checkGossip();
         if (isHonest()) {
             world.checker().restarted(validator, store.height());
-            checkVotesSentAgain(started);
-            restartIfReplaced();
+            steps.checkVotesSentAgain(started);
+            keys.restartIfReplaced();
         }
         replica = Optional.of(started);
         threads = Optional.of(new VirtualThreads(world, this, started, replicaPorts, verifier));
@@ -593,21 +499,10 @@ final class SimulatedNode implements CheckedNode {
         world.clients().started(this);
         world.topology().connectAll(this);
         if (runs(started)) {
-            tickAdversaries();
+            role.ifPresent(ByzantineRole::tickAdversaries);
         }
     }
 
-    /** If the checkpoint is damaged, the operator does what the error says, and starts the node again at once. */
-    private void recoverState() {
-        try {
-            deferredState.recover(number);
-        } catch (StorageException e) {
-            String why = "will not start, so its database is moved away: " + e.getMessage();
-            world.report(observer -> observer.stopped(world.queue().now(), number, why));
-            replaceDisk(Duration.ZERO, why, new DiskCopy(journal.entries(), List.of(), Height.ZERO));
-            deferredState.recover(number);
-        }
-    }
 
     /** Reports the blocks that were committed but not reported before the node stopped. */
     private void reportKeptBlocks() {
@@ -627,62 +522,8 @@ final class SimulatedNode implements CheckedNode {
         }
     }
 
-    private void checkVotesSentAgain(Replica running) {
-        resendCheck.checkVotes(validator, running.snapshot().finalizedRound());
-    }
 
-    private void tickAdversaries() {
-        byzantineBehavior.ifPresent(behavior -> {
-            behavior.tick();
-            flood.ifPresent(LinkFlood::tick);
-            after(ADVERSARY_TICK_MICROS, this::tickAdversaries);
-        });
-    }
 
-    private List<Signer> votingKeys() {
-        if (isFullNode()) {
-            return List.of();
-        }
-        Signer later = world.keys().of(validator).later();
-        return Stream.of(signer, later)
-                .filter(key -> key.equals(signer) || holdsLaterKey)
-                .map(key -> isHonest() ? lostVotes.watched(key) : key)
-                .map(key -> Signer.of(key.publicKey(), message -> {
-                    awaitStep(Fault.Step.SIGNATURE);
-                    return key.sign(message);
-                }))
-                .map(key ->
-                        world.costs().map(model -> model.charging(this, key)).orElse(key))
-                .toList();
-    }
-
-    /** From now on it holds the key that may replace its first one, and so needs no restart. */
-    void holdLaterKey() {
-        holdsLaterKey = true;
-    }
-
-    /** The key of its validator in the latest set, if that is another one than it holds. */
-    private Optional<Signer> newKey() {
-        VotingKeys keys = VotingKeys.of(
-                world.keys().of(validator).first(), world.keys().of(validator).later());
-        return store.head()
-                .filter(head -> !holdsLaterKey)
-                .map(head -> head.epoch().set())
-                // A node that was given another validator's key keeps it.
-                .filter(set -> set.indexOf(key()).isEmpty())
-                .flatMap(set -> keys.replacementFor(key(), set))
-                .flatMap(keys::local);
-    }
-
-    /** Whether the latest set has another key of its validator than the one it signs with. */
-    boolean isReplaced() {
-        return newKey().isPresent();
-    }
-
-    /** Signs with this key from its next start on, as its operator wants. */
-    void signWith(Signer key) {
-        signer = key;
-    }
 
     // ---- stop
 
@@ -697,7 +538,7 @@ final class SimulatedNode implements CheckedNode {
     /** Ends the faults of this node: a wrong clock, a bad disk, long steps and planned kills. */
     void endFaults() {
         clock.adjust();
-        syncMicros = 0;
+        steps.setSyncTime(0);
         busyMicros = 0;
         sync.ifPresent(SimulatedSync::endFaults);
         killDuringStart = OptionalInt.empty();
@@ -731,17 +572,6 @@ final class SimulatedNode implements CheckedNode {
         }
     }
 
-    /** Stops the node and damages a record of its journal: the next start must fail. */
-    void corruptJournal() {
-        kill(false, Duration.ofMillis(500), "is stopped, and its journal is corrupted");
-        journal.corrupt();
-    }
-
-    /** Stops the node and damages its checkpoint. */
-    void corruptCheckpoint(Duration down) {
-        kill(false, down, "is stopped, and its checkpoint is corrupted");
-        deferredState.disk().corrupt();
-    }
 
     /** Fills its disk: the node stops at the next write, and has free space again when it starts. */
     void fillDisk(Duration down) {
@@ -750,58 +580,6 @@ final class SimulatedNode implements CheckedNode {
         disk.fill();
     }
 
-    /** Copies the synced content of its disk. */
-    DiskCopy copyDisk() {
-        Height reported = world.checker().reported(validator);
-        return new DiskCopy(
-                journal.entries(),
-                store.beginning(),
-                store.copy(),
-                prerequisites.fallbackHeight().filter(reported::isAfter).orElse(reported));
-    }
-
-    /** Stops the node if it runs, and replaces its disk. */
-    void replaceDisk(Duration down, String why, DiskCopy other) {
-        kill(true, down, why);
-        journal.restore(other.journal());
-        store.restore(other.beginning(), other.blocks());
-        sync.ifPresent(SimulatedSync::replaceDisk);
-        deferredState.replaceDisk();
-        if (isHonest()) {
-            lostVotes.diskReplaced();
-            world.checker().rolledBack(validator, other.reportedHeight());
-            forgetLostProofs();
-        }
-    }
-
-    private void forgetLostProofs() {
-        world.checker().forgetProofs(offence -> world.honest().stream().anyMatch(one -> one.hasProof(offence)));
-    }
-
-    /** Moves the node to an empty disk, into which its exported signing history is imported. */
-    void move(Duration down) {
-        kill(false, down, "is moved to another disk");
-        DiskCopy exported = copyDisk().signatures();
-        for (SigningJournal.Entry entry : exported.journal()) {
-            if (entry instanceof SigningJournal.Entry.Floor floor
-                    && floor.round().isAfter(importedFloor)) {
-                importedFloor = floor.round();
-            }
-        }
-        replaceDisk(down, "", exported);
-    }
-
-    /** Whether an import forbids signing in a round. Only the old disk may have known that the round is final. */
-    boolean isBarredByImport(Round round) {
-        return !round.isAfter(importedFloor);
-    }
-
-    private boolean hasProof(Offence offence) {
-        return penalties.has(offence)
-                || journal.entries().stream()
-                        .anyMatch(entry -> entry instanceof SigningJournal.Entry.PooledEvidence pooledEntry
-                                && offence.isIn(Offence.of(pooledEntry.evidence())));
-    }
 
     private void stop(String why) {
         close();
@@ -848,7 +626,7 @@ final class SimulatedNode implements CheckedNode {
             }
             if (!isRunning() && isHonest() && journal.isCorrupt()) {
                 lost = true;
-                forgetLostProofs();
+                diskChanges.forgetLostProofs();
                 world.report(
                         observer -> observer.stopped(world.queue().now(), number, "will not start: " + e.getMessage()));
             } else {
@@ -912,18 +690,18 @@ final class SimulatedNode implements CheckedNode {
                 sync.ifPresent(machines -> machines.step(Ingress.snapshot(route, snapshot)));
             }
         } else if (threads.isPresent() && responses.admit(route, message) && !isFromTwin(message)) {
-            byzantineBehavior.ifPresent(behavior -> behavior.received(from.member(), message));
+            byzantineBehavior().ifPresent(behavior -> behavior.received(from.member(), message));
             connections.received(from, message);
             threads.get().receive(route, message);
         }
     }
 
     /** A Byzantine validator ignores its twin's votes. Those of a later epoch are recognized only when it has begun. */
-    private boolean isFromTwin(Message message) {
+    boolean isFromTwin(Message message) {
         return isTwin()
-                && (message.carriedVote().filter(this::isOwn).isPresent()
+                && (message.carriedVote().filter(keys::isOwn).isPresent()
                         || (message instanceof Message.HistoryRequest request
-                                && request.query().validator().equals(key())));
+                                && request.query().validator().equals(keys.key())));
     }
 
     /** A client submits a transaction that is already verified. */
@@ -947,81 +725,8 @@ final class SimulatedNode implements CheckedNode {
         threads.ifPresent(running -> running.offer(List.of(events)));
     }
 
-    /** Runs one step of its replica, with the inputs that its inbox gives. */
-    void runStep(Replica running, Replica.InputSource inbox) {
-        List<Vote> expectedVotes = new ArrayList<>();
-        List<Timer> timers = new ArrayList<>();
-        List<PeerId> newPeers = new ArrayList<>();
-        checkedStep(
-                running,
-                replicaInputs -> inbox.drainTo(input -> {
-                    if (input instanceof Input.Received received) {
-                        if (isFromTwin(received.message())) {
-                            return;
-                        }
-                        answers.handled(world.machine(received.from()).number(), received.message());
-                        expectedVotes.addAll(expectedEvidence.expectedVotes(
-                                world.machine(received.from()), received.message(), running));
-                    } else if (input instanceof Input.Fired fired) {
-                        timers.add(fired.timer());
-                    } else if (input instanceof Input.Connected connected) {
-                        newPeers.add(connected.peer());
-                    }
-                    replicaInputs.accept(input);
-                }));
-        // A node that stopped during the step has forgotten the votes.
-        if (runs(running)) {
-            expectedEvidence.received(expectedVotes);
-            newPeers.forEach(peer -> connections.knownToReplica(world.machine(peer)));
-            if (isHonest() && timers.stream().anyMatch(Timer.Tick.class::isInstance)) {
-                onTick(running);
-            }
-        }
-    }
 
-    private void checkedStep(Replica running, Replica.InputSource given) {
-        Epoch before = running.epochSets().latest();
-        resendCheck.step();
-        running.step(clock.at(world.queue().now()), fed -> {
-            given.drainTo(fed);
-            if (syncMicros > 0) {
-                connections.waitUntil(world.queue().now() + syncMicros);
-            }
-        });
-        replicaObserver.reportCertificates();
-        replicaObserver.checkGossip();
-        boolean begun = running.epochSets().latest().isAfter(before);
-        if (isHonest()) {
-            world.checker().stepped(validator);
-        }
-        if (isHonest() && begun) {
-            // After a move to another disk, the journal may have votes of epochs that the node has yet to reach.
-            checkVotesSentAgain(running);
-            restartIfReplaced();
-        }
-    }
 
-    /**
-     * The operator restarts the node with its new key. The epoch of that key may begin in a step, or during a start.
-     */
-    private void restartIfReplaced() {
-        if (isReplaced()) {
-            after(0, () -> kill(false, RESTART_DOWNTIME, "is stopped for its new key"));
-        }
-    }
-
-    private void onTick(Replica running) {
-        if (world.hasMotions()) {
-            world.checker().checkRules(validator, running.snapshot());
-        }
-        if (!lacksUpgrade() && world.scenario().standIns().isEmpty() && !world.blocksReplicaOf(this)) {
-            resendCheck.onTick(validator, running, world.queue().now());
-        }
-        world.report(observer -> observer.ticked(world.queue().now(), number, running));
-        if (ticks++ % TICKS_BETWEEN_CHECKS == 0) {
-            world.checker().bounded(validator, running.snapshot(), running.live(), World.MEMPOOL);
-        }
-    }
 
     // ---- connections
 
@@ -1034,7 +739,7 @@ final class SimulatedNode implements CheckedNode {
         others.forEach(connections::add);
         connectionsChanged(others.stream()
                 .flatMap(other -> Stream.concat(
-                        routes.to(other).stream().map(route -> new Input.Connected(route, other.provenKey())),
+                        routes.to(other).stream().map(route -> new Input.Connected(route, other.keys().provenKey())),
                         Routes.ofFurtherNodes(other).stream()
                                 .map(route -> new Input.Connected(route, Optional.empty()))))
                 .toArray(Input[]::new));
@@ -1054,7 +759,7 @@ final class SimulatedNode implements CheckedNode {
     void replaceRoute(SimulatedNode other, PeerId old) {
         if (connections.has(other) && routes.to(other).contains(old)) {
             PeerId fresh = routes.replace(other, old);
-            connectionsChanged(new Input.Disconnected(old), new Input.Connected(fresh, other.provenKey()));
+            connectionsChanged(new Input.Disconnected(old), new Input.Connected(fresh, other.keys().provenKey()));
             connections.lastStatus(other).ifPresent(status -> receive(other, fresh, status));
         }
     }

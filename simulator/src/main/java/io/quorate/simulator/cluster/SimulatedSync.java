@@ -109,7 +109,7 @@ final class SimulatedSync {
     /** Deletes the node's database, and starts it with {@code --sync snapshot}. */
     void rejoin(Duration down) {
         node.kill(false, down, "is stopped, and its database is deleted");
-        node.replaceDisk(down, "", new DiskCopy(node.journal().entries(), List.of(), Height.ZERO));
+        node.diskChanges().replaceDisk(down, "", new DiskCopy(node.journal().entries(), List.of(), Height.ZERO));
         joins = true;
     }
 

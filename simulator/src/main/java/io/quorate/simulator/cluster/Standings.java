@@ -54,7 +54,7 @@ final class Standings {
         ChainQueries queries = new ChainQueries(chain().state());
         for (SimulatedNode node : world.honest()) {
             checkSeat(node, current.set());
-            queries.validatorOf(node.key()).ifPresent(account -> checkReputation(node, account));
+            queries.validatorOf(node.keys().key()).ifPresent(account -> checkReputation(node, account));
         }
         epoch = current.epoch();
         epochsBegun++;
@@ -62,7 +62,7 @@ final class Standings {
 
     /** In a plan, nobody asks to leave the set. */
     private void checkSeat(SimulatedNode node, ValidatorSet set) {
-        Optional<Validator> seat = set.indexOf(node.key()).map(set::get);
+        Optional<Validator> seat = set.indexOf(node.keys().key()).map(set::get);
         boolean isKept = seat.map(held -> held.leaderWeight() >= held.power().units() / MAX_POWER_PER_WEIGHT)
                 .orElse(node.isFullNode() || world.scenario().onlyTimely().isEmpty());
         if (!isKept) {

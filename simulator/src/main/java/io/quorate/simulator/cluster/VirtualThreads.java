@@ -105,7 +105,7 @@ final class VirtualThreads {
         this.limits = ports.limits();
         this.inbox = new Inbox(ports.limits().tree());
         this.queues = new VerificationQueues(
-                new Ingress(verifier, node.key()::equals, replica, filter),
+                new Ingress(verifier, node.keys().key()::equals, replica, filter),
                 inbox,
                 ports.limits(),
                 () -> !node.isFullNode(),
@@ -251,7 +251,7 @@ final class VirtualThreads {
 
     private Runnable step() {
         Epoch before = replica.epochSets().latest();
-        node.runStep(
+        node.steps().runStep(
                 replica,
                 inputs -> inbox.takeStep(this::takeDueTimers, input -> {
                     verification.check(input);

@@ -67,30 +67,12 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     static final byte[] CHAIN = "chain".getBytes(StandardCharsets.US_ASCII);
     public static final byte[] HEAD = "head".getBytes(StandardCharsets.US_ASCII);
     public static final byte[] OLDEST = "oldest".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] RECLAIMED = "reclaimed".getBytes(StandardCharsets.US_ASCII);
     public static final byte[] ORIGIN = "origin".getBytes(StandardCharsets.US_ASCII);
 
-    /** The columns with one entry for each block, by its height. */
-    private static final List<Column> BY_HEIGHT =
-            List.of(Column.BLOCKS, Column.RESULTS, Column.EVENTS, Column.CERTIFICATES);
 
-    /** No key of a column whose keys are hashes is greater. */
-    private static final byte[] LAST_HASH = lastHash();
 
     /** No entry of an index by id is longer. */
     private static final int ID_ENTRY_BYTES = 64;
-
-    /** Number of blocks pruned in one write batch. */
-    private static final int PRUNE_BATCH = 64;
-
-    /** Number of index entries examined for one write batch. */
-    private static final int INDEX_BATCH = 4_096;
-
-    /** Bounds the memory that pruning the index takes after very many blocks were removed. */
-    private static final int MAX_REMEMBERED_HEIGHTS = 100_000;
-
-    /** Number of unfinalized blocks read at a time. */
-    private static final int UNFINAL_PAGE = 64;
 
     /**
      * A block is written in the background if its body and its changes have this many bytes. A smaller one is written
@@ -108,46 +90,31 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     private final PendingWrite pendingWrite = new PendingWrite();
     private final PendingWrite backgroundWrite = new PendingWrite();
 
+    private final StoredValues values;
+    private final BlockPruner pruner;
+    private final ConsensusArchive archive;
     private final RecentState recent;
 
     /** Empty if the store is read-only. */
     private final Optional<SyncedHeight> synced;
 
     private volatile Optional<Head> head;
-    private volatile Height oldest;
-    /** The oldest epoch whose certificates are kept. */
-    private Epoch archived;
 
     private boolean unsynced;
     private Consumer<Commit> listener = commit -> {};
 
-    /** The space of pruned blocks has been reclaimed below this height. */
-    private Height reclaimed;
-
-    /** The oldest height when this process last pruned the transaction index. */
-    private Height indexPruned = Height.ZERO;
-
-    private volatile Optional<Removed> unreclaimed;
-
-    /** Pruned blocks whose space can be reclaimed once no database snapshot references them. */
-    private record Removed(Height below, BooleanSupplier unreferenced) {}
 
     /** @param checked the same store as it was read before, whose state need not be recovered again */
     private RocksBlockStore(
             BasePath base, Database database, RocksLimits limits, boolean writable, Optional<RocksBlockStore> checked) {
         this.database = database;
         this.background = database.background();
+        this.values = new StoredValues(database);
 
         this.head = readHead();
         this.unsynced = head.isPresent();
-        this.oldest = read(Column.META, OLDEST, Records::height).orElse(Height.ZERO);
-        this.reclaimed = read(Column.META, RECLAIMED, Records::height).orElse(Height.ZERO);
-        this.unreclaimed = removed();
-        this.archived = BlockStore.ifReadable(
-                        () -> certificates(Round.GENESIS, 1).stream().findFirst())
-                .map(certificate -> certificate.round().epoch())
-                .or(() -> head.map(held -> held.epoch().epoch()))
-                .orElse(Epoch.ZERO);
+        this.pruner = new BlockPruner(this, database, values);
+        this.archive = new ConsensusArchive(this, database, values);
         SyncedHeight.read(base.database()).ifPresent(this::checkNotLost);
         this.recent = checked.filter(before -> before.headId().equals(headId()))
                 .map(before -> new RecentState(database, before.recent))
@@ -259,7 +226,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
 
     @Override
     public Height oldest() {
-        return oldest;
+        return pruner.oldest();
     }
 
     @Override
@@ -269,7 +236,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         // Of the blocks before a snapshot, only some headers are here.
         return newest.isPresent()
                 ? newest
-                : read(Column.BLOCKS, Records.key(height), bytes -> block(height, bytes))
+                : values.read(Column.BLOCKS, Records.key(height), bytes -> block(height, bytes))
                         .filter(block ->
                                 block.transactions().size() == block.header().transactionCount());
     }
@@ -278,7 +245,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     public Optional<BlockHeader> header(Height height) {
         Optional<BlockHeader> newest = head.map(known -> known.block().header())
                 .filter(header -> header.height().equals(height));
-        return newest.isPresent() ? newest : read(Column.BLOCKS, Records.key(height), bytes -> header(height, bytes));
+        return newest.isPresent() ? newest : values.read(Column.BLOCKS, Records.key(height), bytes -> header(height, bytes));
     }
 
     @Override
@@ -288,46 +255,43 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
 
     @Override
     public Optional<Height> heightOf(BlockId id) {
-        return read(Column.IDS, id.hash().toBytes(), Records::height);
+        return values.read(Column.IDS, id.hash().toBytes(), Records::height);
     }
 
     @Override
     public Optional<List<TransactionResult>> results(Height height) {
-        return read(Column.RESULTS, Records.key(height), StoredForms::results);
+        return values.read(Column.RESULTS, Records.key(height), StoredForms::results);
     }
 
     @Override
     public List<Application.Event> events(Height height) {
-        return read(Column.EVENTS, Records.key(height), EventRecords::decode).orElse(List.of());
+        return values.read(Column.EVENTS, Records.key(height), EventRecords::decode).orElse(List.of());
     }
 
     @Override
     public Optional<Certificate> finalization(Height height) {
-        return read(Column.CERTIFICATES, Records.key(height), StoredForms::certificate);
+        return values.read(Column.CERTIFICATES, Records.key(height), StoredForms::certificate);
     }
 
     @Override
     public Optional<Certificate> finalizationFrom(Height height) {
-        return decode(
+        return values.decode(
                 Column.CERTIFICATES,
-                find(() -> database.from(Column.CERTIFICATES, Records.key(height), 1).stream()
+                values.find(() -> database.from(Column.CERTIFICATES, Records.key(height), 1).stream()
                         .findFirst()),
                 StoredForms::certificate);
     }
 
     @Override
     public List<Certificate> certificates(Round from, int limit) {
-        background.await();
-        return database.from(Column.ARCHIVE, Records.key(from), limit).stream()
-                .map(bytes -> decode(Column.ARCHIVE, bytes, StoredForms::certificate))
-                .toList();
+        return archive.certificates(from, limit);
     }
 
     @Override
     public Optional<Location> locate(TransactionId id) {
-        return decode(Column.TRANSACTIONS, recent.get(IndexedTransaction.key(id)), IndexedTransaction::fromBytes)
+        return values.decode(Column.TRANSACTIONS, recent.get(IndexedTransaction.key(id)), IndexedTransaction::fromBytes)
                 .flatMap(IndexedTransaction::location)
-                .filter(this::isKept);
+                .filter(pruner::isKept);
     }
 
     @Override
@@ -353,19 +317,15 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
                 .toList();
     }
 
-    private boolean isKept(Location location) {
-        return !oldest.isAfter(location.height())
-                || database.get(Column.RESULTS, Records.key(location.height())).isPresent();
-    }
 
     @Override
     public Optional<EpochStart> epoch(Epoch epoch) {
-        return read(Column.EPOCHS, Records.key(epoch), bytes -> Records.epochStart(epoch, bytes));
+        return values.read(Column.EPOCHS, Records.key(epoch), bytes -> Records.epochStart(epoch, bytes));
     }
 
     @Override
     public Optional<Receipt.Step> epochProof(Epoch epoch) {
-        return read(Column.EPOCHS, Records.proofKey(epoch), StoredForms::steps).map(steps -> steps.get(0));
+        return values.read(Column.EPOCHS, Records.proofKey(epoch), StoredForms::steps).map(steps -> steps.get(0));
     }
 
     @Override
@@ -380,7 +340,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
 
     @Override
     public List<Receipt.Step> origin() {
-        return read(Column.META, ORIGIN, StoredForms::steps).orElse(List.of());
+        return values.read(Column.META, ORIGIN, StoredForms::steps).orElse(List.of());
     }
 
     @Override
@@ -453,13 +413,10 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         }
         commit.finalization().ifPresent(own -> changes.put(Column.CERTIFICATES, height, StoredForms.encode(own)));
 
-        archive(changes, commit.held());
+        ConsensusArchive.archive(changes, commit.held());
         commit.next().ifPresent(next -> {
             changes.put(Column.EPOCHS, Records.key(next.epoch()), Records.encode(next));
-            pruneCertificates(changes, next);
-            if (!database.from(Column.UNFINAL, Records.key(Height.ZERO), 1).isEmpty()) {
-                changes.deleteBelow(Column.UNFINAL, Records.key(new Height(Long.MAX_VALUE)));
-            }
+            archive.beginEpoch(changes, next);
         });
         changes.put(Column.RECENT, height, log);
         changes.put(Column.META, HEAD, Records.encode(new HeadMark(block.height(), epoch.epoch())));
@@ -491,33 +448,17 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     @Override
     public void archive(List<Certificate> certificates, List<Block> unfinal) {
         write(changes -> {
-            archive(changes, certificates);
-            unfinal.forEach(block -> changes.put(Column.UNFINAL, Records.key(block), StoredForms.encode(block)));
+            ConsensusArchive.archive(changes, certificates);
+            ConsensusArchive.archiveUnfinal(changes, unfinal);
         });
         unsynced = true;
     }
 
     @Override
     public void unfinal(Consumer<Block> reader) {
-        List<Block> page = unfinalFrom(Records.key(Height.ZERO));
-        while (!page.isEmpty()) {
-            page.forEach(reader);
-            byte[] last = Records.key(page.get(page.size() - 1));
-            page = unfinalFrom(Arrays.copyOf(last, last.length + 1));
-        }
+        archive.unfinal(reader);
     }
 
-    private List<Block> unfinalFrom(byte[] key) {
-        return database.from(Column.UNFINAL, key, UNFINAL_PAGE).stream()
-                .map(bytes -> decode(Column.UNFINAL, bytes, StoredForms::block))
-                .toList();
-    }
-
-    private static void archive(Database.Changes changes, List<Certificate> certificates) {
-        for (Certificate held : certificates) {
-            changes.put(Column.ARCHIVE, Records.key(held), StoredForms.encode(held));
-        }
-    }
 
     /**
      * Sets a listener that is called after each commit by the thread that commits, before the next one:
@@ -540,9 +481,10 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         return database.compactionBytes() + recent.treeBytes();
     }
 
-    /** Merges some small tables of blocks, if there are many. Takes up to a few seconds. For the same thread as {@link #pruneBlocks}. */
-    public void mergeSmallTables() {
-        BY_HEIGHT.forEach(database::mergeSmallTables);
+
+    /** Removes old blocks, and frees their space. */
+    public BlockPruner pruner() {
+        return pruner;
     }
 
     /** The size of all table files, in bytes. Thread-safe. */
@@ -611,7 +553,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
 
     /**
      * Writes the recent state and the write buffers to tables, unless they are small, and drops the memory that held
-     * them. Takes up to a few seconds. For the same thread as {@link #pruneBlocks}.
+     * them. Takes up to a few seconds. For the same thread as {@link BlockPruner#pruneBlocks}.
      */
     public void releaseMemory() {
         recent.releaseMemory(MIN_RELEASED_BYTES);
@@ -638,156 +580,6 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         recent.copyTo(directory.resolve(BasePath.DATABASE));
     }
 
-    /**
-     * Prunes old blocks with their results, events and certificates. Keeps genesis and the last
-     * block of each epoch. Must not be called concurrently with itself, but may run on another thread than commits.
-     *
-     * @param below height below which blocks are removed; at most the height of the head
-     * @param maxHeights maximum number of heights to process; call again for the rest
-     * @return number of removed blocks
-     * @throws StorageException if a write fails; then all further writes fail, too
-     */
-    public int pruneBlocks(Height below, int maxHeights) {
-        if (below.isAfter(head.map(known -> known.block().height()).orElse(Height.ZERO))) {
-            throw new IllegalArgumentException("height " + below + " is above the head");
-        }
-        background.await();
-        long end = Math.min(below.number(), oldest.number() + maxHeights);
-        int removed = 0;
-        while (oldest.number() < end) {
-            Height from = oldest;
-            Height next = new Height(Math.min(end, from.number() + PRUNE_BATCH));
-            try (Database.Changes changes = database.new Changes()) {
-                for (Height height = from; next.isAfter(height); height = height.next()) {
-                    removed += remove(changes, height) ? 1 : 0;
-                }
-                changes.put(Column.META, OLDEST, Records.key(next));
-                // Updated before the write, so that a reader that misses a block can see that it was removed.
-                oldest = next;
-                changes.write();
-            }
-        }
-        return removed;
-    }
-
-    /**
-     * Frees the disk space of the blocks that {@link #pruneBlocks} has removed since the last call. Call it after many
-     * removals, not after each: it rewrites the indexes of all blocks and transactions. Returns early if the store is
-     * closed. For the same thread as {@code pruneBlocks}.
-     *
-     * <p>It frees nothing while a snapshot of the state is open that is older than the removal. Call it again when
-     * {@link #canReclaimSpace} says so.
-     */
-    public void reclaimSpace() {
-        boolean prunesIndex = oldest.isAfter(indexPruned);
-        if (prunesIndex) {
-            // The index is pruned before waiting for open views to close, because those views hold on to its entries
-            // too.
-            pruneIndex();
-            indexPruned = oldest;
-        }
-        Removed removed = unreclaimed.orElseGet(() -> new Removed(oldest, database.whenViewsClosed()));
-        if (removed.unreferenced().getAsBoolean()) {
-            if (!prunesIndex) {
-                // No checkpoint is needed if the index was pruned above, because pruning it has just written one.
-                recent.checkpoint();
-            }
-            reclaim(removed.below());
-            unreclaimed = removed();
-        } else {
-            unreclaimed = Optional.of(removed);
-        }
-    }
-
-    /** Whether {@link #reclaimSpace} has left space that it could free now. Thread-safe. */
-    public boolean canReclaimSpace() {
-        return unreclaimed
-                .filter(removed -> removed.unreferenced().getAsBoolean())
-                .isPresent();
-    }
-
-    private Optional<Removed> removed() {
-        return oldest.isAfter(reclaimed)
-                ? Optional.of(new Removed(oldest, database.whenViewsClosed()))
-                : Optional.empty();
-    }
-
-    private void reclaim(Height end) {
-        database.flush();
-        boolean whole = true;
-        for (Column column : BY_HEIGHT) {
-            whole &= database.compact(column, Records.key(reclaimed), Records.key(end));
-        }
-        for (Column column : List.of(Column.IDS, Column.TRANSACTIONS, Column.RECENT)) {
-            whole &= database.compact(column, new byte[0], LAST_HASH);
-        }
-        if (!whole) {
-            return; // retried at the next start
-        }
-        try (Database.Changes changes = database.new Changes()) {
-            changes.put(Column.META, RECLAIMED, Records.key(end));
-            changes.write();
-        }
-        reclaimed = end;
-    }
-
-    /** Drops the expired transactions of pruned blocks. The others still protect against replays. */
-    private void pruneIndex() {
-        // The head's time is read before the checkpoint, which makes that block durable. A transaction that has
-        // expired by this time can then never execute again, even after a power loss.
-        BlockTime now = head.map(last -> last.block().header().time()).orElse(BlockTime.EPOCH);
-        recent.checkpoint();
-        // The index is ordered by id, so each block's transactions are spread over all of it.
-        Map<Height, Boolean> kept = new HashMap<>();
-        Predicate<Location> isKept = location -> kept.computeIfAbsent(location.height(), height -> isKept(location));
-        try {
-            Iterator<Database.Entry> entries = database.scan(Column.TRANSACTIONS, new byte[0], LAST_HASH);
-            while (entries.hasNext()) {
-                try (Database.Changes changes = database.new Changes()) {
-                    for (int read = 0; read < INDEX_BATCH && entries.hasNext(); read++) {
-                        Database.Entry entry = entries.next();
-                        IndexedTransaction indexed =
-                                decode(Column.TRANSACTIONS, entry.value(), IndexedTransaction::fromBytes);
-                        if (now.isAfter(indexed.expiry())
-                                && indexed.location().filter(isKept).isEmpty()) {
-                            changes.delete(Column.TRANSACTIONS, entry.key());
-                        }
-                    }
-                    changes.write();
-                }
-                if (kept.size() > MAX_REMEMBERED_HEIGHTS) {
-                    kept.clear();
-                }
-            }
-        } catch (StorageException e) {
-            // A failed read shows in damage(), and the entries stay. A failed write fails the next one, too.
-        }
-    }
-
-    private boolean remove(Database.Changes changes, Height height) {
-        // A block that cannot be read stays: it may be the last of its epoch, and its keys in the indexes are unknown.
-        Optional<Block> block = BlockStore.ifReadable(() -> removable(height));
-        block.ifPresent(found -> remove(changes, found));
-        return block.isPresent();
-    }
-
-    private Optional<Block> removable(Height height) {
-        Block block =
-                block(height).orElseThrow(() -> database.damaged(Column.BLOCKS, "block " + height + " is missing"));
-        boolean lastOfItsEpoch = height.equals(Height.ZERO)
-                || epoch(block.header().epoch().next())
-                        .filter(next -> next.block().equals(block.id()))
-                        .isPresent();
-        return lastOfItsEpoch ? Optional.empty() : Optional.of(block);
-    }
-
-    private static void remove(Database.Changes changes, Block block) {
-        byte[] key = Records.key(block.height());
-        for (Column column : BY_HEIGHT) {
-            changes.delete(column, key);
-        }
-        changes.delete(Column.IDS, block.id().hash().toBytes());
-    }
 
     /** Waits for running reads and closes the database. */
     @Override
@@ -797,24 +589,6 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         synced.ifPresent(SyncedHeight::close);
     }
 
-    /** consensus.md, Evidence: certificates are kept for the evidence window. Only whole epochs are removed. */
-    private void pruneCertificates(Database.Changes changes, EpochStart next) {
-        Epoch oldest = archived;
-        while (next.epoch().number() - oldest.number() > Evidence.WINDOW_EPOCHS
-                && readableEpoch(oldest.next())
-                        .map(later -> next.time().isAfter(later.time().plus(Evidence.WINDOW)))
-                        .orElse(false)) {
-            oldest = oldest.next();
-        }
-        if (oldest.isAfter(archived)) {
-            changes.deleteBelow(Column.ARCHIVE, Records.key(new Round(oldest, View.ZERO)));
-            archived = oldest;
-        }
-    }
-
-    private Optional<EpochStart> readableEpoch(Epoch epoch) {
-        return BlockStore.ifReadable(() -> epoch(epoch));
-    }
 
     /** Checks that the commit follows the head, and returns the epoch of the next block. */
     private EpochStart nextEpoch(Commit commit) {
@@ -834,8 +608,8 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     private Optional<Head> readHead() {
-        return read(Column.META, HEAD, Records::headMark).map(mark -> {
-            Block block = read(Column.BLOCKS, Records.key(mark.height()), bytes -> block(mark.height(), bytes))
+        return values.read(Column.META, HEAD, Records::headMark).map(mark -> {
+            Block block = values.read(Column.BLOCKS, Records.key(mark.height()), bytes -> block(mark.height(), bytes))
                     .orElseThrow(() -> database.damaged("block " + mark.height() + ", its head, is missing"));
             EpochStart epoch = epoch(mark.epoch())
                     .orElseThrow(() -> database.damaged("epoch " + mark.epoch() + ", its newest, is missing"));
@@ -852,11 +626,6 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         }
     }
 
-    private static byte[] lastHash() {
-        byte[] last = new byte[Hash.SIZE];
-        Arrays.fill(last, (byte) -1);
-        return last;
-    }
 
     private static BlockHeader header(Height height, byte[] bytes) {
         BlockHeader header = StoredForms.headerOf(bytes);
@@ -874,32 +643,6 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         return block;
     }
 
-    private <T> Optional<T> read(Column column, byte[] key, Function<byte[], T> reader) {
-        return decode(column, find(() -> database.get(column, key)), reader);
-    }
-
-    /** Looks up a value, and waits for the write in the background only if the value is missing without it. */
-    private Optional<byte[]> find(Supplier<Optional<byte[]>> lookup) {
-        boolean complete = background.isIdle();
-        Optional<byte[]> found = lookup.get();
-        if (complete || found.isPresent()) {
-            return found;
-        }
-        background.await();
-        return lookup.get();
-    }
-
-    private <T> Optional<T> decode(Column column, Optional<byte[]> bytes, Function<byte[], T> reader) {
-        return bytes.map(present -> decode(column, present, reader));
-    }
-
-    private <T> T decode(Column column, byte[] bytes, Function<byte[], T> reader) {
-        try {
-            return reader.apply(bytes);
-        } catch (IllegalArgumentException e) {
-            throw database.damaged(column, "a value among its " + column + ": " + e.getMessage());
-        }
-    }
 
     public static void checkChain(BasePath base, Database database, ChainId chain) {
         Optional<byte[]> known = database.get(Column.META, CHAIN);

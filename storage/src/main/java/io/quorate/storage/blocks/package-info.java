@@ -1,5 +1,6 @@
 /**
- * The finalized chain: {@code RocksBlockStore} appends each block in one write batch, and prunes old ones.
+ * The finalized chain: {@code RocksBlockStore} appends each block in one write batch, and {@code BlockPruner} prunes
+ * old ones.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.storage.blocks;

@@ -51,8 +51,8 @@ class DamagedTableTest {
             Path table = writeHistory(base, column);
             flip(table, IN_FIRST_ENTRIES);
             try (RocksBlockStore store = open(base)) {
-                store.pruneBlocks(new Height(150), 1_000);
-                store.reclaimSpace();
+                store.pruner().pruneBlocks(new Height(150), 1_000);
+                store.pruner().reclaimSpace();
                 grow(store, 50);
                 store.writeState();
                 store.checkpoint(directory.resolve("copy"));

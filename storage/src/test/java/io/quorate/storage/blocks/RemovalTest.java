@@ -60,7 +60,7 @@ class RemovalTest {
     void oldBlocksAreRemovedExceptTheLastOfEachEpoch() {
         try (BasePath base = BasePath.open(directory);
                 RocksBlockStore store = filled(base)) {
-            int removed = store.pruneBlocks(BELOW, 1_000);
+            int removed = store.pruner().pruneBlocks(BELOW, 1_000);
 
             assertThat(removed).isEqualTo(203 - (int) lastOfEpochs(BELOW));
             assertThat(store.oldest()).isEqualTo(BELOW);
@@ -84,7 +84,7 @@ class RemovalTest {
                 store.putEpochProof(proof);
                 assertThat(store.finalization(header.height())).contains(proof.certificate());
 
-                store.pruneBlocks(BELOW, 1_000);
+                store.pruner().pruneBlocks(BELOW, 1_000);
                 assertGone(store, commits.get(7));
             }
             try (RocksBlockStore store = open(base)) {
@@ -125,7 +125,7 @@ class RemovalTest {
     void removalContinuesWithTheNextCallAndAfterARestart() {
         try (BasePath base = BasePath.open(directory)) {
             try (RocksBlockStore store = filled(base)) {
-                int removed = store.pruneBlocks(BELOW, 100);
+                int removed = store.pruner().pruneBlocks(BELOW, 100);
 
                 assertThat(store.oldest()).isEqualTo(new Height(100));
                 assertThat(removed).isEqualTo(100 - (int) lastOfEpochs(new Height(100)));
@@ -133,9 +133,9 @@ class RemovalTest {
             }
             try (RocksBlockStore store = open(base)) {
                 assertThat(store.oldest()).isEqualTo(new Height(100));
-                store.pruneBlocks(BELOW, 1_000);
-                assertThat(store.pruneBlocks(BELOW, 1_000)).as("a third time").isZero();
-                assertThat(store.pruneBlocks(new Height(7), 1_000))
+                store.pruner().pruneBlocks(BELOW, 1_000);
+                assertThat(store.pruner().pruneBlocks(BELOW, 1_000)).as("a third time").isZero();
+                assertThat(store.pruner().pruneBlocks(new Height(7), 1_000))
                         .as("below the removed blocks")
                         .isZero();
                 assertThat(store.oldest()).isEqualTo(BELOW);
@@ -152,13 +152,13 @@ class RemovalTest {
         try (BasePath base = BasePath.open(directory);
                 RocksBlockStore store = open(base)) {
             commits.subList(0, 101).forEach(store::commit);
-            store.pruneBlocks(new Height(50), 1_000);
-            store.reclaimSpace();
+            store.pruner().pruneBlocks(new Height(50), 1_000);
+            store.pruner().reclaimSpace();
             commits.subList(0, 101).forEach(commit -> assertIndexed(store, commit, true));
 
             store.commit(commits.get(101));
-            store.pruneBlocks(new Height(60), 1_000);
-            store.reclaimSpace();
+            store.pruner().pruneBlocks(new Height(60), 1_000);
+            store.pruner().reclaimSpace();
             commits.forEach(commit -> assertIndexed(
                     store, commit, store.block(commit.block().height()).isPresent()));
         }
@@ -178,10 +178,10 @@ class RemovalTest {
     void theHeadIsNeverRemoved() {
         try (BasePath base = BasePath.open(directory);
                 RocksBlockStore store = filled(base)) {
-            assertThatThrownBy(() -> store.pruneBlocks(new Height(BLOCKS), 1_000))
+            assertThatThrownBy(() -> store.pruner().pruneBlocks(new Height(BLOCKS), 1_000))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("above the head");
-            store.pruneBlocks(new Height(BLOCKS - 1), 1_000);
+            store.pruner().pruneBlocks(new Height(BLOCKS - 1), 1_000);
             assertWhole(store, commits.get(BLOCKS - 1));
         }
     }
@@ -192,8 +192,8 @@ class RemovalTest {
         try (BasePath base = BasePath.open(directory)) {
             long before = fill(base, blocks);
             try (RocksBlockStore store = open(base)) {
-                store.pruneBlocks(new Height(blocks - 100), blocks);
-                store.reclaimSpace();
+                store.pruner().pruneBlocks(new Height(blocks - 100), blocks);
+                store.pruner().reclaimSpace();
                 assertThat(store.block(new Height(blocks - 100))).isPresent();
             }
 
@@ -211,23 +211,23 @@ class RemovalTest {
             long before = fill(base, blocks);
             RocksBlockStore store = open(base);
             try (var view = store.snapshot()) {
-                store.pruneBlocks(new Height(view.height().number() - 99), blocks);
-                store.reclaimSpace();
-                assertThat(store.canReclaimSpace()).isFalse();
+                store.pruner().pruneBlocks(new Height(view.height().number() - 99), blocks);
+                store.pruner().reclaimSpace();
+                assertThat(store.pruner().canReclaimSpace()).isFalse();
             }
             if (restart) {
                 store.close();
             }
             try (RocksBlockStore later = restart ? open(base) : store) {
-                assertThat(later.canReclaimSpace()).isTrue();
+                assertThat(later.pruner().canReclaimSpace()).isTrue();
                 // A running node always holds a newer view: the snapshot that it serves.
                 CompletableFuture<StateView> served = new CompletableFuture<>();
                 later.snapshotOnDisk(served::complete);
                 try (StateView newer = served.join()) {
-                    later.reclaimSpace();
+                    later.pruner().reclaimSpace();
                     assertThat(newer.height().number()).isGreaterThanOrEqualTo(blocks - 1);
                 }
-                assertThat(later.canReclaimSpace()).isFalse();
+                assertThat(later.pruner().canReclaimSpace()).isFalse();
             }
 
             assertThat(dataBytes(base)).isLessThan(before / 3);

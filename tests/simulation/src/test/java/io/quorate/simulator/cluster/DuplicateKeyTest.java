@@ -39,7 +39,7 @@ class DuplicateKeyTest {
 
     /** Starts node 4 with the key of node 0, and runs until it is silenced. */
     private static void startSilencedNode(Cluster cluster) {
-        cluster.node(4).signWith(cluster.world.keys().of(0).first());
+        cluster.node(4).keys().signWith(cluster.world.keys().of(0).first());
         cluster.start(4);
         cluster.runUntil(Duration.ofSeconds(10), () -> signing(cluster, 4) == SigningState.SILENCED);
     }
@@ -190,7 +190,7 @@ class DuplicateKeyTest {
     void aCloneBehindADistantSentryDoesNotSignOnAnIdleChain(boolean isAnotherDown) {
         Cluster cluster = idle("130ms", 3L, 3L, 3L, 3L, 1L);
         cluster.world.topology().restrictTo(4, 1);
-        cluster.node(4).signWith(cluster.world.keys().of(0).first());
+        cluster.node(4).keys().signWith(cluster.world.keys().of(0).first());
         cluster.start(1, 2, 3, 4).runFor(Duration.ofSeconds(5));
         write(cluster, 1);
         cluster.stop(4);
@@ -219,7 +219,7 @@ class DuplicateKeyTest {
         Round stopped = cluster.replica(journalLost).snapshot().round();
         cluster.stop(0, 1, 2, 3);
         cluster.world.machines().forEach(node -> node.configure(config -> config.withDoppelgangerCheck(true)));
-        cluster.node(journalLost).replaceDisk(Duration.ofMillis(1), "loses its disk", DiskCopy.EMPTY);
+        cluster.node(journalLost).diskChanges().replaceDisk(Duration.ofMillis(1), "loses its disk", DiskCopy.EMPTY);
         int before = cluster.votes(journalLost).size();
 
         cluster.start(IntStream.range(0, 4).toArray());
@@ -259,7 +259,7 @@ class DuplicateKeyTest {
         long height = cluster.lowestHeight();
 
         cluster.stop(journalLost);
-        cluster.node(journalLost).replaceDisk(Duration.ofMillis(1), "loses its disk", DiskCopy.EMPTY);
+        cluster.node(journalLost).diskChanges().replaceDisk(Duration.ofMillis(1), "loses its disk", DiskCopy.EMPTY);
         cluster.start(journalLost).runFor(Duration.ofSeconds(10));
         assertThat(signing(cluster, journalLost)).isEqualTo(SigningState.AWAITING_QUORUM);
         assertThat(cluster.node(journalLost).journal().durable().votes()).contains(nullify);
@@ -310,7 +310,7 @@ class DuplicateKeyTest {
         cluster.stop(1, 2);
         cluster.runFor(Duration.ofSeconds(10));
 
-        cluster.node(0).move(Duration.ofSeconds(1));
+        cluster.node(0).diskChanges().move(Duration.ofSeconds(1));
         cluster.start(1);
 
         long height = cluster.height(1);

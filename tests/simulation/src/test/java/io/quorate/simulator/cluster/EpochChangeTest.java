@@ -142,7 +142,7 @@ class EpochChangeTest {
         cluster.runUntil(LONG, () -> cluster.lowestHeight() >= 2);
         PublicKey later = cluster.world.keys().of(3).later().publicKey();
 
-        cluster.node(3).holdLaterKey();
+        cluster.node(3).keys().holdLaterKey();
         cluster.world.operators().rotate(3);
         cluster.runUntil(LONG, () -> cluster.lowestEpoch() >= 3);
 
@@ -161,7 +161,7 @@ class EpochChangeTest {
         cluster.runUntil(LONG, () -> cluster.lowestHeight() >= 2);
 
         for (int node = 0; node < 4; node++) {
-            cluster.node(node).holdLaterKey();
+            cluster.node(node).keys().holdLaterKey();
             cluster.world.operators().rotate(node);
         }
         cluster.runUntil(LONG, () -> cluster.lowestEpoch() >= 4);

@@ -70,7 +70,7 @@ class SignerFaultsTest {
         SimulatedSigner signer = new SimulatedSigner(cluster.world, 0);
         cluster.node(0).signerLink().use(signer);
         cluster.node(2).signerLink().use(signer);
-        cluster.node(2).signWith(cluster.world.keys().of(0).first());
+        cluster.node(2).keys().signWith(cluster.world.keys().of(0).first());
         cluster.startAll();
         for (int turn = 0; turn < 8; turn++) {
             cluster.runFor(Duration.ofMillis(3_001 + turn));

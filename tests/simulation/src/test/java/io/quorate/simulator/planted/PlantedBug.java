@@ -131,7 +131,7 @@ public enum PlantedBug implements Plantable {
             replace("protocol.sync.Retention", "step", "protocol.sync.Retention$Demand", "diskLow", "yesOfItself")),
     EXECUTES_AGAIN(
             "a transaction that is known is executed again",
-            leaveOut("chain.Chain", "checkReplay", "protocol.port.ReadableState", "hasExecuted")),
+            leaveOut("chain.InclusionRules", "checkReplay", "protocol.port.ReadableState", "hasExecuted")),
     BODY_UNCHECKED(
             "a body is not compared with its header",
             replace("protocol.ingress.Verifier", "block", "protocol.types.Block", "bodyMatchesHeader", "yesOfItself")),

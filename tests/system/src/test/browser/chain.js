@@ -112,7 +112,9 @@ async function checkPruned(page) {
   await visit(page, '#blocks?to=1', lacks, node);
   await follow(page, 'Newer');
   await page.locator(`#recent-blocks td a[href="#block/${oldest}"]`).first().waitFor();
-  await visit(page, '#block/1', lacks, node);
+  await visit(page, '#block/1', 'Block 1', node);
+  await inspect(page, 'block-of-epoch');
+  await visit(page, `#block/${oldest - 1}`, lacks, node);
   await inspect(page, 'block-pruned');
   await visit(page, `#tx/${given.texts}`, lacks, node);
   await inspect(page, 'tx-pruned');

@@ -4,27 +4,20 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.chain.BlockExecutor.Exclusion;
 import io.quorate.chain.governance.Configuration;
-import io.quorate.chain.governance.Governance;
-import io.quorate.chain.governance.OwnerAuthentication;
-import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.members.Balances;
 import io.quorate.chain.members.KeySchemes;
 import io.quorate.chain.members.Members;
-import io.quorate.chain.members.Payer;
 import io.quorate.chain.members.Sender;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.RejectedException;
-import io.quorate.chain.proto.ChainProto;
 import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.ChainRules;
-import io.quorate.chain.staking.PastSets;
 import io.quorate.chain.staking.StakingRules;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.window.OpenPeriod;
-import io.quorate.chain.window.TransactionWindow;
 import io.quorate.chain.work.Price;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.protocol.ingress.Verifier;
@@ -37,7 +30,6 @@ import io.quorate.protocol.port.ExecutionTimer;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
-import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
@@ -46,18 +38,10 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Rejection;
-import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
-import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -80,7 +64,7 @@ public final class Chain implements Application {
     private final ChainRules rules;
     private final ModuleVersions modules;
     private final InclusionRules inclusion;
-    private final Admission admission;
+    private final AdmissionRules admission;
     private final ExecutionTimer timer;
     private final OpenPeriod openPeriod = new OpenPeriod();
 
@@ -120,7 +104,7 @@ public final class Chain implements Application {
                 new ChainRules(genesis, new KeySchemes(votes, transactions), Verifier.of(genesis, votes, transactions));
         this.modules = new ModuleVersions(rules, modules, errors);
         this.inclusion = new InclusionRules(rules, this.modules, this::balances);
-        this.admission = new Admission(rules, this.modules, inclusion);
+        this.admission = new AdmissionRules(rules, this.modules, inclusion);
         this.timer = ExecutionTimer.NONE;
     }
 
@@ -180,7 +164,6 @@ public final class Chain implements Application {
     public boolean tryUpgrade(ReadableState state, GovernanceProto.Upgrade upgrade) {
         return modules.tryUpgrade(state, upgrade);
     }
-
 
     /**
      * {@inheritDoc}
@@ -244,8 +227,9 @@ public final class Chain implements Application {
             throw new IllegalStateException("cannot execute block " + context.height() + ": " + reason.message());
         });
         Senders senders = new Senders(parent, modules.forBlock(parent));
-        Optional<Rejection> invalid =
-                inclusion.checkTransactions(senders, context.time(), transactions).or(() -> InclusionRules.checkReplays(parent, transactions));
+        Optional<Rejection> invalid = inclusion
+                .checkTransactions(senders, context.time(), transactions)
+                .or(() -> InclusionRules.checkReplays(parent, transactions));
         if (invalid.isPresent()) {
             return new Outcome.Invalid(invalid.get());
         }
@@ -269,7 +253,6 @@ public final class Chain implements Application {
         }
         return block.finish(rules.genesis(), openPeriod);
     }
-
 
     /** Fills a leader's block. It omits what cannot be paid for, and what exceeds its member's share of the work. */
     private static void fill(
@@ -316,18 +299,15 @@ public final class Chain implements Application {
         };
     }
 
-
     @Override
     public Optional<Rejection> checkSender(ReadableState state, Transaction transaction) {
         return inclusion.denial(new Members(state).sender(transaction.sender()), transaction);
     }
 
-
     /** The members' balances on a state, under the budget of the block that follows it. */
     public Balances balances(ReadableState state) {
         return new Balances(state, configuration(state).parameters().storageBudget());
     }
-
 
     @Override
     public Optional<Rejection> checkBudget(ReadableState state, BlockTime time, Transaction transaction) {
@@ -347,12 +327,12 @@ public final class Chain implements Application {
             return Optional.of(modules.missingModule(state));
         }
         Sender sender = new Members(state).sender(transaction.sender());
-        TransactionResult result = Admission.trial(router.get(), new ExecutionScope(state), state, time, transaction, sender);
+        TransactionResult result =
+                AdmissionRules.trial(router.get(), new ExecutionScope(state), state, time, transaction, sender);
         return result instanceof TransactionResult.Failed failed
                 ? Optional.of(new Rejection(failed.code(), schemas().message(failed)))
                 : Optional.empty();
     }
-
 
     /**
      * Why a well-formed owner request is not authentic on a state, so that no node should carry it; empty if it is. Its
@@ -368,7 +348,6 @@ public final class Chain implements Application {
         return inclusion.senders(state).share(transaction);
     }
 
-
     @Override
     public List<String> modulesCalledBy(Transaction transaction) {
         return transaction.operations().stream()
@@ -377,13 +356,10 @@ public final class Chain implements Application {
                 .toList();
     }
 
-
     @Override
     public Optional<Rejection> checkAdmission(ReadableState last, BlockTime time, Transaction transaction) {
         return admission.checkAdmission(inclusion.senders(last), time, transaction);
     }
-
-
 
     /**
      * Encodes the operation that submits evidence. It must be alone in its transaction; any key that may send

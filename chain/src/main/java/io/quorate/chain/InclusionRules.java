@@ -1,64 +1,30 @@
 package io.quorate.chain;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
-import io.quorate.chain.BlockExecutor.Exclusion;
-import io.quorate.chain.governance.Configuration;
-import io.quorate.chain.governance.Governance;
-import io.quorate.chain.governance.OwnerAuthentication;
-import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.members.Balances;
-import io.quorate.chain.members.KeySchemes;
-import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Payer;
 import io.quorate.chain.members.Sender;
-import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.RejectedException;
 import io.quorate.chain.proto.ChainProto;
-import io.quorate.chain.proto.GovernanceProto;
-import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.ChainRules;
-import io.quorate.chain.staking.PastSets;
-import io.quorate.chain.staking.StakingRules;
-import io.quorate.chain.state.Overlay;
-import io.quorate.chain.window.OpenPeriod;
 import io.quorate.chain.window.TransactionWindow;
-import io.quorate.chain.work.Price;
-import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.Application;
-import io.quorate.protocol.port.Application.BlockContext;
-import io.quorate.protocol.port.Application.Checks;
-import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Share;
-import io.quorate.protocol.port.ExecutionTimer;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
-import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.Evidence;
-import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
-import io.quorate.protocol.types.TransactionResult;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.LongSupplier;
 import java.util.function.Function;
 
 /**
@@ -94,7 +60,8 @@ final class InclusionRules {
             if (evidenceCount > Application.MAX_EVIDENCE_PER_BLOCK) {
                 return Rejection.because(
                         BlockDefect.TOO_MUCH_EVIDENCE,
-                        "more than " + Application.MAX_EVIDENCE_PER_BLOCK + " transactions of the block bring evidence");
+                        "more than " + Application.MAX_EVIDENCE_PER_BLOCK
+                                + " transactions of the block bring evidence");
             }
         }
         return Optional.empty();

@@ -4,7 +4,7 @@
  * <pre>
  *   Chain (the Application)
  *     InclusionRules           which transactions a block may hold
- *     Admission                which of them a node stores and relays
+ *     AdmissionRules           which of them a node stores and relays
  *     BlockExecutor            the steps of a block, under its work limit
  *       TransactionExecutor    applies all operations of a transaction, or none
  *         Router               finds the module of an operation, and decodes the call

@@ -110,7 +110,9 @@ final class FaultInjector {
             Duration down = Duration.ofMillis(stale.downMillis());
             each(stale.node(), node -> {
                 DiskCopy copy = node.diskChanges().copyDisk();
-                at(stale.atMillis(), () -> node.diskChanges().replaceDisk(down, "is stopped for an old copy of its disk", copy));
+                at(
+                        stale.atMillis(),
+                        () -> node.diskChanges().replaceDisk(down, "is stopped for an old copy of its disk", copy));
             });
         } else if (fault instanceof Fault.Moved moved) {
             each(moved.node(), node -> node.diskChanges().move(Duration.ofMillis(moved.downMillis())));

@@ -1,8 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.signature.Signer;
-import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.ResponseFilter;
@@ -17,45 +14,33 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.HeuristicFilter;
-import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.port.Timer;
-import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.replica.ReplicaConfig;
 import io.quorate.protocol.replica.ReplicaPorts;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
-import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningState;
 import io.quorate.protocol.types.Transaction;
-import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
-import io.quorate.protocol.types.Vote;
-import io.quorate.simulator.byzantine.Adversaries;
-import io.quorate.simulator.byzantine.Adversary;
-import io.quorate.simulator.byzantine.AdversaryContext;
 import io.quorate.simulator.byzantine.ByzantineBehavior;
-import io.quorate.simulator.byzantine.StaleEvidenceSender;
 import io.quorate.simulator.check.CheckedNode;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.JustificationCheck;
 import io.quorate.simulator.check.Penalties;
 import io.quorate.simulator.check.ResendCheck;
 import io.quorate.simulator.check.Violation;
-import io.quorate.simulator.plan.Rule;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.time.SeededRandom;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -66,7 +51,6 @@ import java.util.stream.Stream;
 final class SimulatedNode implements CheckedNode {
     static final Duration RESTART_DOWNTIME = Duration.ofMillis(20);
     private static final long BYZANTINE_RESTART_DELAY_MICROS = 1_000_000;
-
 
     private final World world;
     private final int number;
@@ -86,7 +70,7 @@ final class SimulatedNode implements CheckedNode {
     private final Optional<ByzantineRole> role;
     private final ResendCheck resendCheck;
     private final Penalties penalties = new Penalties(store, this::set);
-    private final NodeKeys keys;
+    private final SimulatedKeys keys;
     private final DiskChanges diskChanges;
     private final CheckedSteps steps;
     private final Connections connections;
@@ -129,7 +113,7 @@ final class SimulatedNode implements CheckedNode {
         this.number = number;
         this.validator = validator;
         this.id = World.peerId(number);
-        this.keys = new NodeKeys(world, this);
+        this.keys = new SimulatedKeys(world, this);
         this.application = isHonest
                 ? world.application()
                 : leaderState.watching(world.application().withholdingNothing(), world.genesis());
@@ -172,7 +156,9 @@ final class SimulatedNode implements CheckedNode {
         this.scope =
                 (isFullNode() ? ResourceScope.nodesOf(owner) : ResourceScope.validatorOf(owner)).connection(id.text());
         this.responses = new ResponseFilter(connections, PeerLimits.ofValidators(() -> 0));
-        this.role = isHonest ? Optional.empty() : Optional.of(new ByzantineRole(world, this, connections, application, leaderState, behaviors));
+        this.role = isHonest
+                ? Optional.empty()
+                : Optional.of(new ByzantineRole(world, this, connections, application, leaderState, behaviors));
         this.sync = world.scenario().pruning().map(settings -> new SimulatedSync(world, this, connections, settings));
         store.onCommit(this::committed);
         sync.ifPresent(any -> store.onWrite(world.archive()::add));
@@ -187,7 +173,6 @@ final class SimulatedNode implements CheckedNode {
             deferredState.committed(commit);
         }
     }
-
 
     // ---- properties
 
@@ -212,11 +197,9 @@ final class SimulatedNode implements CheckedNode {
         return validator >= world.scenario().nodes();
     }
 
-
     PeerId id() {
         return id;
     }
-
 
     /** The validator set of an epoch, if that has begun on this node. */
     @Override
@@ -229,7 +212,6 @@ final class SimulatedNode implements CheckedNode {
                         .flatMap(first -> world.archive().set(epoch)));
     }
 
-
     /** Whether it connects under changing node keys, and not under its {@link #id}. */
     boolean changesKeys() {
         return behaves(BehaviorKind.CHANGE_KEYS);
@@ -239,7 +221,7 @@ final class SimulatedNode implements CheckedNode {
         return behaviors.contains(kind);
     }
 
-    NodeKeys keys() {
+    SimulatedKeys keys() {
         return keys;
     }
 
@@ -412,7 +394,6 @@ final class SimulatedNode implements CheckedNode {
         cores.block(world.slowMicros(this, step));
     }
 
-
     /** Grows with each start and each stop. */
     int incarnation() {
         return incarnation;
@@ -503,7 +484,6 @@ final class SimulatedNode implements CheckedNode {
         }
     }
 
-
     /** Reports the blocks that were committed but not reported before the node stopped. */
     private void reportKeptBlocks() {
         for (long height = world.checker().height() + 1;
@@ -521,9 +501,6 @@ final class SimulatedNode implements CheckedNode {
             }
         }
     }
-
-
-
 
     // ---- stop
 
@@ -572,14 +549,12 @@ final class SimulatedNode implements CheckedNode {
         }
     }
 
-
     /** Fills its disk: the node stops at the next write, and has free space again when it starts. */
     void fillDisk(Duration down) {
         powerLoss = false;
         downMicros = down.toMillis() * 1_000;
         disk.fill();
     }
-
 
     private void stop(String why) {
         close();
@@ -725,9 +700,6 @@ final class SimulatedNode implements CheckedNode {
         threads.ifPresent(running -> running.offer(List.of(events)));
     }
 
-
-
-
     // ---- connections
 
     boolean isConnected(SimulatedNode other) {
@@ -739,7 +711,9 @@ final class SimulatedNode implements CheckedNode {
         others.forEach(connections::add);
         connectionsChanged(others.stream()
                 .flatMap(other -> Stream.concat(
-                        routes.to(other).stream().map(route -> new Input.Connected(route, other.keys().provenKey())),
+                        routes.to(other).stream()
+                                .map(route ->
+                                        new Input.Connected(route, other.keys().provenKey())),
                         Routes.ofFurtherNodes(other).stream()
                                 .map(route -> new Input.Connected(route, Optional.empty()))))
                 .toArray(Input[]::new));
@@ -759,7 +733,9 @@ final class SimulatedNode implements CheckedNode {
     void replaceRoute(SimulatedNode other, PeerId old) {
         if (connections.has(other) && routes.to(other).contains(old)) {
             PeerId fresh = routes.replace(other, old);
-            connectionsChanged(new Input.Disconnected(old), new Input.Connected(fresh, other.keys().provenKey()));
+            connectionsChanged(
+                    new Input.Disconnected(old),
+                    new Input.Connected(fresh, other.keys().provenKey()));
             connections.lastStatus(other).ifPresent(status -> receive(other, fresh, status));
         }
     }

@@ -251,12 +251,13 @@ final class VirtualThreads {
 
     private Runnable step() {
         Epoch before = replica.epochSets().latest();
-        node.steps().runStep(
-                replica,
-                inputs -> inbox.takeStep(this::takeDueTimers, input -> {
-                    verification.check(input);
-                    inputs.accept(input);
-                }));
+        node.steps()
+                .runStep(
+                        replica,
+                        inputs -> inbox.takeStep(this::takeDueTimers, input -> {
+                            verification.check(input);
+                            inputs.accept(input);
+                        }));
         return replica.epochSets().latest().isAfter(before) ? queues::onEpoch : () -> {};
     }
 

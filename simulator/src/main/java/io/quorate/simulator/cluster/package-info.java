@@ -7,7 +7,7 @@
  *     World            event queue, network, checker, nodes
  *       Topology       which nodes are connected
  *       SimulatedNode  a replica with its disk, clock and, if it is faulty, its Byzantine behavior
- *         NodeKeys       its consensus keys
+ *         SimulatedKeys       its consensus keys
  *         DiskChanges    what faults and operators do to its disk
  *         ByzantineRole  its adversaries
  *         CheckedSteps   the steps of its replica, with their checks

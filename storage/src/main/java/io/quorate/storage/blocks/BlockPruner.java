@@ -1,46 +1,17 @@
 package io.quorate.storage.blocks;
 
 import io.quorate.crypto.hash.Hash;
-import io.quorate.protocol.checkpoint.StateLog;
-import io.quorate.protocol.codec.StoredForms;
-import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
-import io.quorate.protocol.port.BlockStore.Commit;
-import io.quorate.protocol.port.BlockStore.EpochStart;
-import io.quorate.protocol.port.BlockStore.Head;
 import io.quorate.protocol.port.BlockStore.Location;
 import io.quorate.protocol.port.IndexedTransaction;
-import io.quorate.protocol.port.MerkleState;
-import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Block;
-import io.quorate.protocol.types.BlockHeader;
-import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.IdPrefix;
-import io.quorate.protocol.types.Receipt;
-import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.TransactionId;
-import io.quorate.protocol.types.TransactionResult;
-import io.quorate.protocol.types.View;
-import io.quorate.storage.BasePath;
 import io.quorate.storage.Records;
-import io.quorate.storage.Records.HeadMark;
-import io.quorate.storage.rocks.BackgroundWriter;
 import io.quorate.storage.rocks.Column;
 import io.quorate.storage.rocks.Database;
-import io.quorate.storage.rocks.DatabaseDamage;
-import io.quorate.storage.rocks.RocksLimits;
-import io.quorate.storage.state.RecentState;
-import io.quorate.storage.state.StateView;
-import io.quorate.storage.tree.TreeDamageException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -48,11 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Keeps a store from growing without end: removes old blocks, and frees their space. This takes seconds, so it may run
@@ -94,12 +61,12 @@ public final class BlockPruner {
     /** Pruned blocks whose space can be reclaimed once no database snapshot references them. */
     private record Removed(Height below, BooleanSupplier unreferenced) {}
 
-
     BlockPruner(RocksBlockStore store, Database database, StoredValues values) {
         this.store = store;
         this.database = database;
         this.values = values;
-        this.oldest = values.read(Column.META, RocksBlockStore.OLDEST, Records::height).orElse(Height.ZERO);
+        this.oldest = values.read(Column.META, RocksBlockStore.OLDEST, Records::height)
+                .orElse(Height.ZERO);
         this.reclaimed = values.read(Column.META, RECLAIMED, Records::height).orElse(Height.ZERO);
         this.unreclaimed = removed();
     }
@@ -252,8 +219,8 @@ public final class BlockPruner {
     }
 
     private Optional<Block> removable(Height height) {
-        Block block =
-                store.block(height).orElseThrow(() -> database.damaged(Column.BLOCKS, "block " + height + " is missing"));
+        Block block = store.block(height)
+                .orElseThrow(() -> database.damaged(Column.BLOCKS, "block " + height + " is missing"));
         boolean lastOfItsEpoch = height.equals(Height.ZERO)
                 || store.epoch(block.header().epoch().next())
                         .filter(next -> next.block().equals(block.id()))

@@ -1,58 +1,22 @@
 package io.quorate.storage.blocks;
 
-import io.quorate.crypto.hash.Hash;
-import io.quorate.protocol.checkpoint.StateLog;
 import io.quorate.protocol.codec.StoredForms;
-import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
-import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
-import io.quorate.protocol.port.BlockStore.Head;
-import io.quorate.protocol.port.BlockStore.Location;
-import io.quorate.protocol.port.IndexedTransaction;
-import io.quorate.protocol.port.MerkleState;
-import io.quorate.protocol.port.ReadableState;
-import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Block;
-import io.quorate.protocol.types.BlockHeader;
-import io.quorate.protocol.types.BlockId;
-import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.IdPrefix;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.TransactionId;
-import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.View;
-import io.quorate.storage.BasePath;
 import io.quorate.storage.Records;
-import io.quorate.storage.Records.HeadMark;
-import io.quorate.storage.rocks.BackgroundWriter;
 import io.quorate.storage.rocks.Column;
 import io.quorate.storage.rocks.Database;
-import io.quorate.storage.rocks.DatabaseDamage;
-import io.quorate.storage.rocks.RocksLimits;
-import io.quorate.storage.state.RecentState;
-import io.quorate.storage.state.StateView;
-import io.quorate.storage.tree.TreeDamageException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * What consensus has seen beside the finalized chain: certificates, and blocks that are not final. They are kept by
@@ -68,7 +32,6 @@ final class ConsensusArchive {
 
     /** The oldest epoch whose certificates are kept. */
     private Epoch archived;
-
 
     ConsensusArchive(RocksBlockStore store, Database database, StoredValues values) {
         this.store = store;
@@ -110,15 +73,15 @@ final class ConsensusArchive {
     }
 
     static void archiveUnfinal(Database.Changes changes, List<Block> unfinal) {
-            unfinal.forEach(block -> changes.put(Column.UNFINAL, Records.key(block), StoredForms.encode(block)));
+        unfinal.forEach(block -> changes.put(Column.UNFINAL, Records.key(block), StoredForms.encode(block)));
     }
 
     /** Drops what is no longer needed when an epoch begins. */
     void beginEpoch(Database.Changes changes, EpochStart next) {
-            pruneCertificates(changes, next);
-            if (!database.from(Column.UNFINAL, Records.key(Height.ZERO), 1).isEmpty()) {
-                changes.deleteBelow(Column.UNFINAL, Records.key(new Height(Long.MAX_VALUE)));
-            }
+        pruneCertificates(changes, next);
+        if (!database.from(Column.UNFINAL, Records.key(Height.ZERO), 1).isEmpty()) {
+            changes.deleteBelow(Column.UNFINAL, Records.key(new Height(Long.MAX_VALUE)));
+        }
     }
 
     /** consensus.md, Evidence: certificates are kept for the evidence window. Only whole epochs are removed. */

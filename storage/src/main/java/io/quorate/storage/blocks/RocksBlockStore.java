@@ -16,18 +16,15 @@ import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
-import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.IdPrefix;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
-import io.quorate.protocol.types.View;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.Records;
 import io.quorate.storage.Records.HeadMark;
@@ -41,17 +38,10 @@ import io.quorate.storage.state.StateView;
 import io.quorate.storage.tree.TreeDamageException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -68,8 +58,6 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     public static final byte[] HEAD = "head".getBytes(StandardCharsets.US_ASCII);
     public static final byte[] OLDEST = "oldest".getBytes(StandardCharsets.US_ASCII);
     public static final byte[] ORIGIN = "origin".getBytes(StandardCharsets.US_ASCII);
-
-
 
     /** No entry of an index by id is longer. */
     private static final int ID_ENTRY_BYTES = 64;
@@ -102,7 +90,6 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
 
     private boolean unsynced;
     private Consumer<Commit> listener = commit -> {};
-
 
     /** @param checked the same store as it was read before, whose state need not be recovered again */
     private RocksBlockStore(
@@ -245,7 +232,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     public Optional<BlockHeader> header(Height height) {
         Optional<BlockHeader> newest = head.map(known -> known.block().header())
                 .filter(header -> header.height().equals(height));
-        return newest.isPresent() ? newest : values.read(Column.BLOCKS, Records.key(height), bytes -> header(height, bytes));
+        return newest.isPresent()
+                ? newest
+                : values.read(Column.BLOCKS, Records.key(height), bytes -> header(height, bytes));
     }
 
     @Override
@@ -265,7 +254,8 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
 
     @Override
     public List<Application.Event> events(Height height) {
-        return values.read(Column.EVENTS, Records.key(height), EventRecords::decode).orElse(List.of());
+        return values.read(Column.EVENTS, Records.key(height), EventRecords::decode)
+                .orElse(List.of());
     }
 
     @Override
@@ -317,7 +307,6 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
                 .toList();
     }
 
-
     @Override
     public Optional<EpochStart> epoch(Epoch epoch) {
         return values.read(Column.EPOCHS, Records.key(epoch), bytes -> Records.epochStart(epoch, bytes));
@@ -325,7 +314,8 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
 
     @Override
     public Optional<Receipt.Step> epochProof(Epoch epoch) {
-        return values.read(Column.EPOCHS, Records.proofKey(epoch), StoredForms::steps).map(steps -> steps.get(0));
+        return values.read(Column.EPOCHS, Records.proofKey(epoch), StoredForms::steps)
+                .map(steps -> steps.get(0));
     }
 
     @Override
@@ -459,7 +449,6 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         archive.unfinal(reader);
     }
 
-
     /**
      * Sets a listener that is called after each commit by the thread that commits, before the next one:
      * {@link #snapshot} then is the state after this block. Set it before the first commit.
@@ -480,7 +469,6 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     public long workingBytes() {
         return database.compactionBytes() + recent.treeBytes();
     }
-
 
     /** Removes old blocks, and frees their space. */
     public BlockPruner pruner() {
@@ -580,7 +568,6 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         recent.copyTo(directory.resolve(BasePath.DATABASE));
     }
 
-
     /** Waits for running reads and closes the database. */
     @Override
     public void close() {
@@ -588,7 +575,6 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         database.close();
         synced.ifPresent(SyncedHeight::close);
     }
-
 
     /** Checks that the commit follows the head, and returns the epoch of the next block. */
     private EpochStart nextEpoch(Commit commit) {
@@ -626,7 +612,6 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         }
     }
 
-
     private static BlockHeader header(Height height, byte[] bytes) {
         BlockHeader header = StoredForms.headerOf(bytes);
         if (!header.height().equals(height)) {
@@ -642,7 +627,6 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         }
         return block;
     }
-
 
     public static void checkChain(BasePath base, Database database, ChainId chain) {
         Optional<byte[]> known = database.get(Column.META, CHAIN);

@@ -134,7 +134,9 @@ class RemovalTest {
             try (RocksBlockStore store = open(base)) {
                 assertThat(store.oldest()).isEqualTo(new Height(100));
                 store.pruner().pruneBlocks(BELOW, 1_000);
-                assertThat(store.pruner().pruneBlocks(BELOW, 1_000)).as("a third time").isZero();
+                assertThat(store.pruner().pruneBlocks(BELOW, 1_000))
+                        .as("a third time")
+                        .isZero();
                 assertThat(store.pruner().pruneBlocks(new Height(7), 1_000))
                         .as("below the removed blocks")
                         .isZero();

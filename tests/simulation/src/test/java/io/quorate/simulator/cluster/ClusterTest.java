@@ -62,7 +62,11 @@ class ClusterTest {
         assertThat(cluster.node(0).prerequisites().fallbackHeight()).isPresent();
 
         for (SimulatedNode node : cluster.world.machines()) {
-            node.diskChanges().replaceDisk(Duration.ofDays(1), "loses all that was not synced", node.diskChanges().copyDisk());
+            node.diskChanges()
+                    .replaceDisk(
+                            Duration.ofDays(1),
+                            "loses all that was not synced",
+                            node.diskChanges().copyDisk());
         }
         cluster.start(1, 2, 3);
 

@@ -1,75 +1,41 @@
 package io.quorate.chain;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
-import io.quorate.chain.BlockExecutor.Exclusion;
-import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.governance.Governance;
 import io.quorate.chain.governance.OwnerAuthentication;
 import io.quorate.chain.governance.OwnerRequests;
-import io.quorate.chain.members.Balances;
-import io.quorate.chain.members.KeySchemes;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Payer;
 import io.quorate.chain.members.Sender;
-import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.RejectedException;
-import io.quorate.chain.proto.ChainProto;
 import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.ChainRules;
 import io.quorate.chain.staking.PastSets;
-import io.quorate.chain.staking.StakingRules;
-import io.quorate.chain.state.Overlay;
-import io.quorate.chain.window.OpenPeriod;
-import io.quorate.chain.window.TransactionWindow;
-import io.quorate.chain.work.Price;
-import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.protocol.ingress.Verifier;
-import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
-import io.quorate.protocol.port.Application.Checks;
-import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Share;
-import io.quorate.protocol.port.ExecutionTimer;
-import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
-import io.quorate.protocol.port.StateChanges;
-import io.quorate.protocol.port.StorageException;
-import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.Evidence;
-import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Rejection;
-import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
-import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiConsumer;
-import java.util.function.LongSupplier;
 
 /**
  * Decides which transactions a node stores and relays. It refuses more than {@link InclusionRules} does, since a block
  * may hold transactions that can only fail. No block's validity depends on it. Thread-safe.
  */
-final class Admission {
+final class AdmissionRules {
     private final ChainRules rules;
     private final ModuleVersions modules;
     private final InclusionRules inclusion;
 
-    Admission(ChainRules rules, ModuleVersions modules, InclusionRules inclusion) {
+    AdmissionRules(ChainRules rules, ModuleVersions modules, InclusionRules inclusion) {
         this.rules = rules;
         this.modules = modules;
         this.inclusion = inclusion;
@@ -143,7 +109,9 @@ final class Admission {
         return modules.of(state).flatMap(router -> {
             ExecutionScope scope = BlockExecutor.scope(state, transaction);
             TransactionResult result = trial(router, scope, state, time, transaction, sender);
-            return inclusion.spending(state, time).charge(state, sender, senders.kind(transaction), transaction, scope, result);
+            return inclusion
+                    .spending(state, time)
+                    .charge(state, sender, senders.kind(transaction), transaction, scope, result);
         });
     }
 

@@ -37,6 +37,7 @@ class HiddenSwitchesTest {
                 .isSubsetOf(
                         "CredentialOptions: getenv()",
                         "Main: getenv(\"HOME\")",
+                        "QuorateBuilder: getenv()", // the profiles
                         "Session: getenv()", // the outgoing proxy
                         "StartBenchmark: getenv(ChildProcesses.JAVA_OPTIONS)", // only printed with its figures
                         "Terminal: getenv()",

@@ -112,7 +112,9 @@ function faultsOf({ name, account }, { pending, penalties, penaltyCount }) {
       .map((one) => tableRow([tone("bad", misbehaviour(one.reason)), where(one), "–", "not yet"])),
     ...penalties
       .filter((one) => one.account === account)
-      .map((one) => tableRow([tone("bad", misbehaviour(one.reason)), where(one), whole(one.penalty), blockLink(one.height)])),
+      .map((one) =>
+        tableRow([tone("bad", misbehaviour(one.reason)), where(one), whole(one.penalty), blockLink(one.height)]),
+      ),
   ];
   const range = penaltyCount > penalties.length ? ` among the chain's last ${whole(penalties.length)} slashings` : "";
   if (rows.length === 0) return section("Faults", note(`No fault of it is proven${range}.`));

@@ -111,7 +111,7 @@ public record Receipt(
      * must refuse the receipt if it needs that entry.
      *
      * @param predecessors values that need no Merkle proof, oldest first. The last entry contains a hash of the last of
-     *     them, and each of them a hash of the one before. Verifiers of 0.3.0 refuse a receipt that has any
+     *     them, and each of them a hash of the one before
      */
     public record Entries(List<Entry> entries, List<byte[]> predecessors) implements Claim {
         /**
@@ -141,7 +141,7 @@ public record Receipt(
      * @param index the transaction's index in the block
      * @param siblings the Merkle path, from the leaf's level up; the header states the number of leaves
      * @param content the signed transaction, with its sender and calls. Anybody can remove it, and a valid receipt of
-     *     the result remains. Verifiers of 0.3.0 refuse a receipt that has it
+     *     the result remains
      */
     public record Execution(TransactionResult result, int index, List<Hash> siblings, Optional<Transaction> content)
             implements Claim {

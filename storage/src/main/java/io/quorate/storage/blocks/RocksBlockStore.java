@@ -603,7 +603,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         });
     }
 
-    /** Checks that the last durable block still exists: invariant 3 of consensus.md. */
+    /** Checks that the last durable block still exists. */
     private void checkNotLost(Height durable) {
         boolean lost = head.isEmpty() || head.get().block().height().number() < durable.number();
         if (lost) {

@@ -18,9 +18,7 @@ final class NoQuorum {
                 .map(ValidatorHealth::name)
                 .toList();
         if (!hasHalted(health)) {
-            return FindingCode.NO_QUORUM
-                    .found(reason + "; this node cannot tell whether the others go on without it", remedy)
-                    .about(missing);
+            return FindingCode.NO_QUORUM.found(reason, remedy).about(missing);
         }
         BlockHeader head = health.replica().head();
         // The time of genesis may long predate its chain.

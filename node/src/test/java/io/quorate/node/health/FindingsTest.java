@@ -352,7 +352,7 @@ class FindingsTest {
         node.syncTarget = Optional.empty();
         node.lose("bob");
         assertThat(node.findings().summary()).isEqualTo("No quorum is in reach of this node");
-        assertThat(node.found("no_quorum", "missing")).contains("cannot tell").doesNotContain("halted");
+        assertThat(node.found("no_quorum", "missing")).doesNotContain("halted");
     }
 
     @Test

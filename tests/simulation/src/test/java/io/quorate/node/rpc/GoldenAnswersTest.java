@@ -197,7 +197,7 @@ class GoldenAnswersTest {
                 .forEach(finding ->
                         ((ObjectNode) finding).put("text", finding.has("text")).put("remedy", finding.has("remedy")));
         if (answer.at("/result") instanceof ObjectNode health && health.has("findings")) {
-            health.put("summary", health.has("summary")).put("reason", health.has("reason"));
+            health.put("summary", health.has("summary"));
         }
         return answer;
     }

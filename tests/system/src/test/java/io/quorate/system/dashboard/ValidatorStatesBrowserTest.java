@@ -66,7 +66,7 @@ class ValidatorStatesBrowserTest {
             }
             for (String command : List.of("status", "diagnose")) {
                 assertThat(printed(command, url))
-                        .contains("No quorum is in reach of this node", "cannot tell whether")
+                        .contains("No quorum is in reach of this node")
                         .doesNotContainIgnoringCase("the chain has halted");
             }
         }

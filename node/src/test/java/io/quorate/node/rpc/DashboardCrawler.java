@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /** Follows the links and imports of the dashboard. */
 public final class DashboardCrawler {
-    private static final Pattern LINK = Pattern.compile("(?:href|src|from|import|WORKER)[ =]+[\"']([^\"'#]+)[\"']");
+    private static final Pattern LINK = Pattern.compile("(?:href|src|from|import|WORKER)[ =]+[\"']([^\"'# ]+)[\"']");
 
     private static final Map<String, String> TYPES =
             Map.of("js", "text/javascript; charset=utf-8", "css", "text/css; charset=utf-8", "svg", "image/svg+xml");

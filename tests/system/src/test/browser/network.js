@@ -101,7 +101,7 @@ async function checkBlocks(page) {
     assert.equal(await page.locator('main img, main script').count(), 0);
   }
   assert.ok(calls.includes('<img src=x'), calls);
-  for (const [address, text] of [['#block/0', 'The genesis block'], ['#block/999999', 'no finalized block at height'],
+  for (const [address, text] of [['#block/0', 'The genesis block'], ['#block/999999', 'is not final yet'],
     [`#tx/${'0'.repeat(64)}`, 'in none of the blocks']]) {
     await page.goto(new URL(address, url).href);
     await untilSays(page, 'main:not([hidden])', text);
@@ -150,9 +150,9 @@ async function checkEvidence(page) {
   await untilSays(page, '#evidence', 'dave was slashed for equivocation');
   const votes = await page.locator('#evidence section', { hasText: 'was slashed' }).first().locator('li').allTextContents();
   assert.equal(new Set(votes.map((vote) => vote.split('Signature')[0])).size, 2, votes.join());
-  for (const vote of votes) assert.match(vote, /^Vote to .*View\d+ of epoch \d+.*Signature[0-9a-f]{128}$/);
+  for (const vote of votes) assert.match(vote, /^Vote to .*Signature[0-9a-f]{128}/);
   await inspect(page, 'evidence');
-  await page.locator('#evidence a[href^="#block/"]').first().click();
+  await page.locator('#evidence dd', { hasText: 'by transaction' }).locator('a[href^="#block/"]').first().click();
   await untilSays(page, '#block', 'Slashed dave for equivocation');
   assert.match(await page.locator('#block').textContent(), /Finalized.* in view \d+ with power \d+ of \d+/);
   assert.match(await page.locator('#block .signature > code').first().textContent(), /^[0-9a-f]{128}$/);

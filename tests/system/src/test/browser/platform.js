@@ -32,9 +32,9 @@ run(async () => {
   await page.locator('#to-evidence').click();
   await untilSays(page, '#evidence', 'records no slashing');
 
-  // The address of a missing application leads to the node's page.
+  // The address of a missing application is unknown.
   await page.goto(new URL('#requests', invitation).href);
-  await page.locator('#health').waitFor();
+  await page.locator('#unknown').waitFor();
   assert.deepEqual([...complaints, ...elsewhere], []);
   await context.close();
 });

@@ -34,7 +34,7 @@ run(async () => {
 
   // The address of a missing application is unknown.
   await page.goto(new URL('#requests', invitation).href);
-  await page.locator('#unknown').waitFor();
+  await untilSays(page, '#find', 'There is no page at this address');
   assert.deepEqual([...complaints, ...elsewhere], []);
   await context.close();
 });

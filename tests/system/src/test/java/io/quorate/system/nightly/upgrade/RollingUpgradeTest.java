@@ -229,7 +229,7 @@ class RollingUpgradeTest {
         methods.removeAll(OfferedNames.rpc(newer.rpc().result("rpc.discover", Map.of())));
         assertThat(methods)
                 .as("what was removed from RPC, but for a deprecated field that no node sent")
-                .allMatch(name -> name.startsWith("instance.list result.instances[].vote"));
+                .allMatch(name -> name.startsWith("system.instances result.instances[].vote"));
 
         assertThat(OfferedNames.settings(previous.succeed("--print-config")))
                 .contains("chain", "signer")

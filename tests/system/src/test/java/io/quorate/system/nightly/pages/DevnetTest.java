@@ -113,7 +113,8 @@ class DevnetTest {
                     .map(found -> found.group(1))
                     .toList();
         }
-        try (NodeProcess devnet = start("--base-path", kept, "--demo", "none")) {
+        List<String> again = List.of("devnet", "--free-ports", "--base-path", kept, "--demo", "none");
+        try (NodeProcess devnet = NodeProcess.start(directory, "again", again)) {
             awaitLiveView(devnet);
             List<String> proven = new Rpc(URI.create(rpc(devnet)).getPort())
                     .result("consensus.evidence", Map.of("proofs", true))

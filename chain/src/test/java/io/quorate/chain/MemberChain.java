@@ -770,7 +770,7 @@ public class MemberChain {
         return set;
     }
 
-    ValidatorSet set(Epoch of) {
+    public ValidatorSet set(Epoch of) {
         return Optional.ofNullable(sets.get(of)).orElseThrow();
     }
 

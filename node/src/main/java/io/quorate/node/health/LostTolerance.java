@@ -11,6 +11,8 @@ import io.quorate.protocol.types.ValidatorSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -21,37 +23,59 @@ import java.util.stream.Stream;
 public record LostTolerance(ValidatorAccount validator) {
     /** Empty if the set tolerates a fault, or if it tolerated none when the validator was removed. Reads the store. */
     public static Optional<LostTolerance> find(BlockStore store, Genesis genesis, ValidatorSet current) {
-        return BlockStore.ifReadable(() -> {
-            ChainQueries queries = new ChainQueries(store.state());
-            List<Validator> remaining = current.validators().stream()
-                    .filter(one -> queries.validatorOf(one.key())
-                            .filter(account -> account.status().isJailed())
-                            .isEmpty())
-                    .toList();
-            if (!remaining.isEmpty()
-                    && !Tolerance.of(ValidatorSet.of(remaining)).toleratesNoByzantineFault()) {
-                return Optional.empty();
-            }
-            return Stream.iterate(0L, skip -> skip + ChainQueries.MAX_PAGE)
-                    .map(skip -> queries.validators(skip, ChainQueries.MAX_PAGE))
-                    .takeWhile(page -> !page.isEmpty())
-                    .flatMap(List::stream)
-                    .filter(account ->
-                            account.status().isPermanent() && !account.jailed().equals(Epoch.ZERO))
-                    .filter(account -> {
-                        Optional<ValidatorSet> then =
-                                store.epoch(account.jailed()).map(EpochStart::set);
-                        // A node that began from a later snapshot may lack the set of that epoch.
-                        return !Tolerance.of(then.orElseGet(genesis::validators))
-                                        .toleratesNoByzantineFault()
-                                && then.map(set -> set.validators().stream()
-                                                .flatMap(one -> queries.validatorOf(one.key()).stream())
-                                                .anyMatch(account::equals))
-                                        .orElse(account.keys().isPresent());
-                    })
-                    .max(Comparator.comparingLong(account -> account.jailed().number()))
-                    .map(LostTolerance::new);
-        });
+        return BlockStore.ifReadable(() -> find(
+                new ChainQueries(store.state()), epoch -> store.epoch(epoch).map(EpochStart::set), genesis, current));
+    }
+
+    static Optional<LostTolerance> find(
+            ChainQueries queries, Function<Epoch, Optional<ValidatorSet>> sets, Genesis genesis, ValidatorSet current) {
+        List<Validator> remaining = current.validators().stream()
+                .filter(one -> queries.validatorOf(one.key())
+                        .filter(account -> account.status().isJailed())
+                        .isEmpty())
+                .toList();
+        if (!remaining.isEmpty() && toleratesOne(ValidatorSet.of(remaining))) {
+            return Optional.empty();
+        }
+        return all(queries::validators)
+                .filter(account ->
+                        account.status().isPermanent() && !account.jailed().equals(Epoch.ZERO))
+                .filter(account -> lastEpochs(queries, account)
+                        .anyMatch(epoch -> sets.apply(epoch)
+                                .map(set -> toleratesOne(set) && contains(queries, set, account))
+                                // A node that began from a later snapshot may lack the set of that epoch.
+                                .orElseGet(() -> account.keys().isPresent() && toleratesOne(genesis.validators()))))
+                .max(Comparator.comparingLong(account -> account.jailed().number()))
+                .map(LostTolerance::new);
+    }
+
+    /**
+     * The epoch of the latest jailing, and that of the latest fault. Evidence may become final after the validator has
+     * left the set, and then only the second is an epoch in which it was a member.
+     */
+    private static Stream<Epoch> lastEpochs(ChainQueries queries, ValidatorAccount account) {
+        Optional<Epoch> fault = all(queries::slashes)
+                .filter(slash -> slash.account().equals(account.account()))
+                .findFirst()
+                .map(slash -> slash.round().epoch());
+        return Stream.concat(Stream.of(account.jailed()), fault.stream());
+    }
+
+    private static boolean toleratesOne(ValidatorSet set) {
+        return !Tolerance.of(set).toleratesNoByzantineFault();
+    }
+
+    private static boolean contains(ChainQueries queries, ValidatorSet set, ValidatorAccount account) {
+        return set.validators().stream()
+                .flatMap(one -> queries.validatorOf(one.key()).stream())
+                .anyMatch(account::equals);
+    }
+
+    private static <T> Stream<T> all(BiFunction<Long, Integer, List<T>> pages) {
+        return Stream.iterate(0L, skip -> skip + ChainQueries.MAX_PAGE)
+                .map(skip -> pages.apply(skip, ChainQueries.MAX_PAGE))
+                .takeWhile(page -> !page.isEmpty())
+                .flatMap(List::stream);
     }
 
     Finding finding() {

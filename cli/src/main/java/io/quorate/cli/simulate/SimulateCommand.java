@@ -15,6 +15,7 @@ import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.module.SimulationPlugin;
 import io.quorate.simulator.plan.KnownAttacks;
 import io.quorate.simulator.plan.Plan;
+import io.quorate.simulator.plan.PlanSetting;
 import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Scenario;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -87,7 +89,10 @@ public final class SimulateCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--nodes", paramLabel = "N", description = "Number of validators. Default: 5.")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "Number of validators. Default: 5, and with --search 4 or 7.")
     private Optional<Integer> nodes = Optional.empty();
 
     @Option(names = "--faulty", paramLabel = "F", description = "Number of Byzantine validators.")
@@ -273,6 +278,15 @@ public final class SimulateCommand implements Callable<Integer> {
         }
     }
 
+    private Map<PlanSetting, Long> fixedSettings() {
+        try {
+            return nodes.map(count -> Map.of(PlanSetting.VALIDATORS, PlanSetting.VALIDATORS.read(count.toString())))
+                    .orElse(Map.of());
+        } catch (ScenarioException e) {
+            throw OperatorException.usage("simulate: --nodes: " + e.getMessage());
+        }
+    }
+
     private int soak(int length, ModuleSetup setup) throws InterruptedException {
         int parallelRuns = jobs.orElse(1);
         if (length < 1 || length > MAX_MINUTES || parallelRuns < 1 || parallelRuns > MAX_JOBS) {
@@ -284,6 +298,7 @@ public final class SimulateCommand implements Callable<Integer> {
             AttackSearch plans = new AttackSearch(
                     seed,
                     List.copyOf(KnownAttacks.all().values()),
+                    fixedSettings(),
                     (scenario, observer) ->
                             Simulation.run(scenario, List.of(observer), setup).violation());
             return new PlanSearch(terminal, json, keep)
@@ -320,7 +335,12 @@ public final class SimulateCommand implements Callable<Integer> {
         }
         if (search || plan.isPresent()) {
             String option = search ? "--search" : "--plan";
-            requireAbsent(option, "takes it from the plan", OF_THE_SCENARIO);
+            requireAbsent(
+                    option,
+                    "takes it from the plan",
+                    OF_THE_SCENARIO.stream()
+                            .filter(name -> !(search && name.equals("--nodes")))
+                            .toList());
             requireAbsent(option, "takes it from the plan", List.of("--rounds", "--scheme"));
             requireAbsent(option, "does not print rounds", List.of("--live"));
         }

@@ -46,6 +46,7 @@ public final class AttackSearch {
     private final SeededRandom random;
     private final RandomPlans plans;
     private final BiFunction<Scenario, RunObserver, Optional<Violation>> run;
+    private final Map<PlanSetting, Long> fixed;
 
     // guarded by this
     private final Map<Harm.Measure, List<Scored>> best = new EnumMap<>(Harm.Measure.class);
@@ -69,9 +70,15 @@ public final class AttackSearch {
      * Creates a search that has run no plan yet.
      *
      * @param known the attacks from which it borrows rules
+     * @param fixed the settings that every plan has, unless a failure does not need them
      * @param run runs a scenario with an observer, and returns the check that it breaks
      */
-    public AttackSearch(long seed, List<List<Rule>> known, BiFunction<Scenario, RunObserver, Optional<Violation>> run) {
+    public AttackSearch(
+            long seed,
+            List<List<Rule>> known,
+            Map<PlanSetting, Long> fixed,
+            BiFunction<Scenario, RunObserver, Optional<Violation>> run) {
+        this.fixed = Map.copyOf(fixed);
         this.random = SeededRandom.of(seed, "search");
         this.plans = new RandomPlans(random, known);
         this.run = run;
@@ -106,13 +113,20 @@ public final class AttackSearch {
     private synchronized Trial draw() {
         long seed = random.below(1_000_000_000L);
         if (++runs <= FIRST_PLANS || best.isEmpty() || random.happens(NEW_PLANS)) {
-            return new Trial(plans.plan(), seed);
+            return new Trial(withFixed(plans.plan()), seed);
         }
         Plan plan = kept();
         do {
             plan = plans.changed(plan, kept());
         } while (random.happens(0.4));
-        return new Trial(plan, seed);
+        return new Trial(withFixed(plan), seed);
+    }
+
+    private Plan withFixed(Plan plan) {
+        Map<PlanSetting, Long> settings = new EnumMap<>(PlanSetting.class);
+        settings.putAll(plan.settings());
+        settings.putAll(fixed);
+        return new Plan(settings, plan.behaviors(), plan.rules());
     }
 
     /** Returns one of the kept plans, and the more harmful ones more often. */

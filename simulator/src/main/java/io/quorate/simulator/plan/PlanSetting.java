@@ -1,6 +1,7 @@
 package io.quorate.simulator.plan;
 
 import io.quorate.simulator.scenario.Fault;
+import io.quorate.simulator.scenario.ScenarioException;
 import java.util.List;
 import java.util.Optional;
 
@@ -68,6 +69,15 @@ public enum PlanSetting {
     /** Returns the step that it makes slow, if any. A plan has at most one such setting. */
     public Optional<Fault.Step> slowStep() {
         return slowStep;
+    }
+
+    /**
+     * Reads a value of this setting.
+     *
+     * @throws ScenarioException if it is no number in the permitted range
+     */
+    public long read(String value) {
+        return read(new Words(value));
     }
 
     long read(Words words) {

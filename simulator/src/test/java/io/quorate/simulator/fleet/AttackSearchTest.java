@@ -6,8 +6,10 @@ import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.plan.KnownAttacks;
 import io.quorate.simulator.plan.Plan;
+import io.quorate.simulator.plan.PlanSetting;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -24,11 +26,14 @@ class AttackSearchTest {
 
     private static List<AttackSearch.Find> search(boolean eachRuleDoesHarm) throws InterruptedException {
         List<String> fatal = FATAL.scenario(1).moves();
-        AttackSearch search = new AttackSearch(1, List.copyOf(KnownAttacks.all().values()), (scenario, harm) -> {
-            long present = fatal.stream().filter(scenario.moves()::contains).count();
-            harm.wrote(eachRuleDoesHarm ? present : 0, fatal.size());
-            return Optional.of(new Violation(Invariant.TIMELY_FINALITY, "late")).filter(any -> present == fatal.size());
-        });
+        AttackSearch search =
+                new AttackSearch(1, List.copyOf(KnownAttacks.all().values()), Map.of(), (scenario, harm) -> {
+                    long present =
+                            fatal.stream().filter(scenario.moves()::contains).count();
+                    harm.wrote(eachRuleDoesHarm ? present : 0, fatal.size());
+                    return Optional.of(new Violation(Invariant.TIMELY_FINALITY, "late"))
+                            .filter(any -> present == fatal.size());
+                });
         List<AttackSearch.Find> finds = new ArrayList<>();
         search.run(1, () -> finds.isEmpty() && search.runs() < MAX_PLANS, finds::add);
         return finds;
@@ -41,6 +46,19 @@ class AttackSearchTest {
             assertThat(find.plan().settings()).isEmpty();
             assertThat(find.repeated()).isEqualTo(find.tried());
         });
+    }
+
+    @Test
+    void everyPlanHasTheFixedSettings() throws InterruptedException {
+        List<Integer> sizes = new ArrayList<>();
+        AttackSearch search = new AttackSearch(1, List.of(), Map.of(PlanSetting.VALIDATORS, 20L), (scenario, harm) -> {
+            sizes.add(scenario.powers().size());
+            return Optional.empty();
+        });
+
+        search.run(1, () -> search.runs() < 300, find -> {});
+
+        assertThat(sizes).hasSize(300).containsOnly(20);
     }
 
     @Test

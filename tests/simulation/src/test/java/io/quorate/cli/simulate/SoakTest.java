@@ -193,6 +193,7 @@ class SoakTest {
         AttackSearch search = new AttackSearch(
                 1,
                 List.copyOf(KnownAttacks.all().values()),
+                Map.of(),
                 (scenario, observer) -> Optional.of(new Violation(Invariant.DURABILITY, "lost"))
                         .filter(any -> scenario.moves().containsAll(least.moves())
                                 && scenario.processors().orElseThrow().cores() == 8));

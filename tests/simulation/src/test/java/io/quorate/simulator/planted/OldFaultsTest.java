@@ -44,6 +44,7 @@ class OldFaultsTest {
         AttackSearch search = new AttackSearch(
                 Long.getLong("search.seed", 1),
                 List.copyOf(known.values()),
+                Map.of(),
                 (scenario, observer) -> Simulation.run(scenario, observer).violation());
         List<AttackSearch.Find> finds = new ArrayList<>();
         long start = System.nanoTime();

@@ -4,7 +4,6 @@ import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.chain.slashing.SlashRecords;
-import io.quorate.chain.staking.ActivationForecast;
 import io.quorate.chain.staking.ConsensusKeys;
 import io.quorate.chain.staking.StakeTotals;
 import io.quorate.chain.staking.ValidatorAccount;
@@ -14,12 +13,10 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.TransactionId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 
 /**
  * Reads validators, penalties and proofs from a state. As thread-safe as the state. Each call reads a bounded number of
@@ -47,14 +44,6 @@ public record ChainQueries(ReadableState state) {
     /** The account that a consensus key belongs to, also after it was rotated away. */
     public Optional<ValidatorAccount> validatorOf(PublicKey consensusKey) {
         return ConsensusKeys.owner(state, consensusKey).map(account -> ValidatorAccount.get(state, account));
-    }
-
-    /**
-     * The epoch in which the waiting change of an account begins, as the activation queue stands now. Contains no
-     * changes that begin in the far future.
-     */
-    public SortedMap<PublicKey, Epoch> pendingChanges() {
-        return ActivationForecast.of(state);
     }
 
     /** Sums over all accounts with stake. */

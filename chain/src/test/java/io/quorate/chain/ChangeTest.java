@@ -7,6 +7,7 @@ import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.proto.StakingProto;
+import io.quorate.chain.staking.ActivationForecast;
 import io.quorate.chain.staking.ActivationQueue;
 import io.quorate.chain.staking.StakingCalls;
 import io.quorate.chain.staking.ValidatorStatus;
@@ -177,7 +178,7 @@ class ChangeTest {
         chain.succeed("x", MemberChain.join("x"));
         chain.succeed("a", StakingCalls.leave());
         chain.succeed("y", MemberChain.join("y"));
-        assertThat(chain.staking().pendingChanges())
+        assertThat(ActivationForecast.of(chain.state()).begins())
                 .as("what the next three epochs then bring")
                 .containsEntry(MemberChain.account("x"), new Epoch(2))
                 .containsEntry(MemberChain.account("a"), new Epoch(3))
@@ -189,7 +190,7 @@ class ChangeTest {
         assertThat(chain.members()).as("30 is within a third of 91, 31 is not").isEqualTo("b:30 c:30 x:1");
         chain.endEpoch();
         assertThat(chain.members()).isEqualTo("b:30 c:30 x:1 y:1");
-        assertThat(chain.staking().pendingChanges()).isEmpty();
+        assertThat(ActivationForecast.of(chain.state()).begins()).isEmpty();
     }
 
     @Test

@@ -17,30 +17,31 @@ import java.util.TreeMap;
 /**
  * Forecasts when the changes in the activation queue begin. It ends epochs on a copy of the state, so it follows the
  * rules of {@link EpochEnd}. Later requests cannot delay a change, but a jailing can. See validators.md, Change.
+ *
+ * @param begins the epoch in which the latest waiting change of each account begins, for those that begin soon
+ * @param sets the validator set of the current epoch, and those of the following ones up to the last of these changes.
+ *     It has the next epoch's in any case, since jailings and new keys do not wait in the queue.
  */
-public final class ActivationForecast {
+public record ActivationForecast(SortedMap<PublicKey, Epoch> begins, SortedMap<Epoch, ValidatorSet> sets) {
     /** Maximum number of epochs to look ahead. */
     private static final int MAX_EPOCHS = 16;
 
-    private ActivationForecast() {}
-
-    /** The epoch in which the latest waiting change of each account begins, for those that begin soon. */
-    public static SortedMap<PublicKey, Epoch> of(ReadableState state) {
+    /** The forecast as the queue stands in a state. */
+    public static ActivationForecast of(ReadableState state) {
         ActivationQueue queue = ActivationQueue.of(state);
-        if (queue.first() == queue.next()) {
-            return Collections.emptySortedMap();
-        }
         TreeMap<Long, PublicKey> waiting = new TreeMap<>();
         for (long number = queue.first(); number < queue.next(); number++) {
             long position = number;
             ActivationQueue.at(state, number).ifPresent(entry -> waiting.put(position, entry.account()));
         }
         TreeMap<PublicKey, Epoch> begins = new TreeMap<>();
+        TreeMap<Epoch, ValidatorSet> sets = new TreeMap<>();
         Overlay future = new Overlay(state);
-        Epoch epoch = PastSets.of(state).current();
-        for (int ended = 0; ended < MAX_EPOCHS && !waiting.isEmpty(); ended++) {
-            end(future, epoch);
-            Epoch next = epoch.next();
+        Epoch current = PastSets.of(state).current();
+        sets.put(current, lastBlock(future, current).validators());
+        do {
+            Epoch next = sets.lastKey().next();
+            sets.put(next, end(future, sets.lastKey()));
             waiting.entrySet().removeIf(entry -> {
                 boolean done = ActivationQueue.at(future, entry.getKey()).isEmpty();
                 if (done) {
@@ -48,25 +49,10 @@ public final class ActivationForecast {
                 }
                 return done;
             });
-            epoch = next;
-        }
-        return Collections.unmodifiableSortedMap(begins);
-    }
-
-    /**
-     * The validator set of the current epoch, and those of the following ones for as long as the queue changes them. It
-     * has the next epoch's in any case, since jailings and new keys do not wait in the queue.
-     */
-    public static SortedMap<Epoch, ValidatorSet> sets(ReadableState state) {
-        Overlay future = new Overlay(state);
-        Epoch epoch = PastSets.of(state).current();
-        Epoch last = of(state).values().stream().max(Comparator.naturalOrder()).orElse(epoch.next());
-        TreeMap<Epoch, ValidatorSet> sets = new TreeMap<>();
-        sets.put(epoch, lastBlock(future, epoch).validators());
-        for (; last.isAfter(epoch); epoch = epoch.next()) {
-            sets.put(epoch.next(), end(future, epoch));
-        }
-        return Collections.unmodifiableSortedMap(sets);
+        } while (sets.size() <= MAX_EPOCHS && !waiting.isEmpty());
+        Epoch last = begins.values().stream().max(Comparator.naturalOrder()).orElse(current.next());
+        return new ActivationForecast(
+                Collections.unmodifiableSortedMap(begins), Collections.unmodifiableSortedMap(sets.headMap(last, true)));
     }
 
     private static ValidatorSet end(Overlay future, Epoch epoch) {

@@ -28,7 +28,7 @@ record Diagnosis(Health health) {
     boolean isHealthy() {
         return health.finalizing()
                 && health.healthy()
-                && findings().stream().noneMatch(one -> one.level().equals("critical"));
+                && health.findings().stream().noneMatch(one -> one.level().equals("critical"));
     }
 
     /**
@@ -37,7 +37,7 @@ record Diagnosis(Health health) {
      * flight.
      */
     boolean isUnclearSince(Diagnosis first) {
-        if (findings().stream().anyMatch(one -> one.code().equals(FindingCode.STALLED.label()))) {
+        if (health.findings().stream().anyMatch(one -> one.code().equals(FindingCode.STALLED.label()))) {
             // A node sees the halt a moment before it sees which validators have fallen silent.
             return health.sinceFinalizedMillis() < PARTITION_DETECTION_MILLIS;
         }
@@ -53,7 +53,7 @@ record Diagnosis(Health health) {
 
     /** All remedies in one line. */
     String advice() {
-        List<String> remedies = findings().stream()
+        List<String> remedies = health.findings().stream()
                 .flatMap(one -> one.remedy().stream())
                 .distinct()
                 .toList();
@@ -67,7 +67,7 @@ record Diagnosis(Health health) {
                 + (health.finalizing() ? ", final " + health.sinceFinalizedMillis() / 1_000 + " s ago" : ""));
         StatusText.haltLine(health).ifPresent(lines::add);
         lines.addAll(findingLines());
-        if (findings().stream().allMatch(one -> one.remedy().isEmpty())) {
+        if (health.findings().stream().allMatch(one -> one.remedy().isEmpty())) {
             lines.add("action      nothing");
         }
         return lines;
@@ -76,14 +76,10 @@ record Diagnosis(Health health) {
     /** A line for each finding, and one for its remedy. */
     List<String> findingLines() {
         List<String> lines = new ArrayList<>();
-        for (FindingLine finding : findings()) {
+        for (FindingLine finding : health.findings()) {
             lines.add(TABLE.row(finding.level(), finding.code(), finding.text()));
             finding.remedy().ifPresent(remedy -> lines.add(TABLE.row("", "action", remedy)));
         }
         return lines;
-    }
-
-    private List<FindingLine> findings() {
-        return health.findings();
     }
 }

@@ -39,9 +39,10 @@ public final class PendingChanges {
     }
 
     /** The changes in the state of a configuration, earliest first. */
-    public static List<PendingChange> of(Configuration configuration, ModuleSchemas schemas) {
+    public static List<PendingChange> of(
+            Configuration configuration, ActivationForecast forecast, ModuleSchemas schemas) {
         PendingChanges changes = new PendingChanges(configuration.state());
-        SortedMap<Epoch, ValidatorSet> sets = ActivationForecast.sets(configuration.state());
+        SortedMap<Epoch, ValidatorSet> sets = forecast.sets();
         Epoch next = sets.firstKey().next();
         Stream.concat(parameters(configuration), settings(configuration, schemas))
                 .forEach(text -> changes.found.add(new PendingChange(Optional.of(next), Optional.empty(), text)));
@@ -50,7 +51,7 @@ public final class PendingChanges {
             Map.Entry<Epoch, ValidatorSet> step = steps.get(at);
             changes.compare(steps.get(at - 1).getValue(), step.getValue(), step.getKey());
         }
-        changes.addDistant();
+        changes.addDistant(forecast.begins());
         return List.copyOf(changes.found);
     }
 
@@ -111,8 +112,7 @@ public final class PendingChanges {
     }
 
     /** The forecast has no epoch for the end of a long queue, or for the last validator if it has asked to leave. */
-    private void addDistant() {
-        Map<PublicKey, Epoch> inSight = queries.pendingChanges();
+    private void addDistant(Map<PublicKey, Epoch> inSight) {
         for (ValidatorAccount account : queries.validators(0, ChainQueries.MAX_PAGE)) {
             if (inSight.containsKey(account.account())) {
                 continue;

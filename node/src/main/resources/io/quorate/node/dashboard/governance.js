@@ -38,26 +38,28 @@ export function showMembers({ members }) {
   );
 }
 
+/** The proposals from the start of the node's list, which has the open ones first, for as long as they are wanted. */
+export async function firstProposals(connection, isWanted) {
+  const found = [];
+  for (let offset = 0; found.length === offset; offset += MAX_PAGE) {
+    const { proposals } = await connection.call("proposal.list", { offset, limit: MAX_PAGE, ...STALE });
+    found.push(...proposals.filter(isWanted));
+  }
+  return found;
+}
+
 /** Sets up the lists of proposals. Returns a function that refreshes them. */
 export function addProposals(connection, onError) {
   let offset = 0;
   let refreshes = 0;
   let contents = new Map(); // of the proposals that are shown, by id, since a content never changes
-  const list = (from, limit) => connection.call("proposal.list", { offset: from, limit, ...STALE });
   // The list has only summaries, which are not enough to decide on.
   const contentOf = async (id) => contents.get(id) ?? (await connection.call("proposal.get", { id, ...STALE })).lines;
-  const listOpen = async () => {
-    const open = [];
-    for (let from = 0; open.length === from; from += MAX_PAGE) {
-      open.push(...(await list(from, MAX_PAGE)).proposals.filter(({ status }) => status === "open"));
-    }
-    return open;
-  };
   const refresh = async () => {
     const turn = ++refreshes;
     const [{ proposals, total }, open, { member }, { members }] = await Promise.all([
-      list(offset, SHOWN_PROPOSALS),
-      listOpen(),
+      connection.call("proposal.list", { offset, limit: SHOWN_PROPOSALS, ...STALE }),
+      firstProposals(connection, ({ status }) => status === "open"),
       connection.call("system.identity"),
       connection.call("member.list", STALE),
     ]);

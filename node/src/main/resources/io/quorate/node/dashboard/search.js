@@ -2,12 +2,11 @@
 
 import { byId, code, facts, html, link, memberLinks, note, section } from "./dom.js";
 import { whole } from "./format.js";
+import { firstProposals } from "./governance.js";
 import { addBuiltPages } from "./pages.js";
 import { inline } from "./text.js";
 
 const STALE = { consistency: "stale" };
-const PROPOSALS = 50;
-const MAX_PROPOSALS = 1000;
 
 const finders = [];
 
@@ -112,10 +111,7 @@ async function findMembers(connection, text, digits) {
 }
 
 async function findProposals(connection, digits) {
-  const all = [];
-  for (let offset = 0; all.length === offset && offset < MAX_PROPOSALS; offset += PROPOSALS) {
-    all.push(...(await connection.call("proposal.list", { offset, limit: PROPOSALS, ...STALE })).proposals);
-  }
+  const all = await firstProposals(connection, () => true);
   const matches = all.filter(({ id }) => id.startsWith(digits));
   const inFull = async (one) => ({ ...one, ...(await connection.call("proposal.get", { id: one.id, ...STALE })) });
   return Promise.all(matches.map(inFull));

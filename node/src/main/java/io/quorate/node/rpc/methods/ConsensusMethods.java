@@ -15,6 +15,7 @@ import io.quorate.api.rpc.ConsensusAnswers.VoteLine;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.proto.MembersProto;
+import io.quorate.chain.staking.ActivationForecast;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.health.Participation;
@@ -132,7 +133,8 @@ final class ConsensusMethods {
                 one -> queries.validatorOf(one.key())
                         .filter(account -> account.status().isJailed())
                         .isEmpty());
-        Map<PublicKey, Epoch> changes = queries.pendingChanges();
+        ActivationForecast forecast = ActivationForecast.of(state);
+        Map<PublicKey, Epoch> changes = forecast.begins();
         Map<ValidatorIndex, LastVote> votes = node.recent(0).votes();
         return new Validators(
                 snapshot.epoch().epoch(),
@@ -160,7 +162,9 @@ final class ConsensusMethods {
                         .toList(),
                 history.map(known -> ranges(known.rounds())),
                 Optional.of(PendingChanges.of(
-                        node.chain().configuration(state), node.chain().schemas())),
+                        node.chain().configuration(state),
+                        forecast,
+                        node.chain().schemas())),
                 Optional.of(new ToleratedFaults(tolerance.crashes(), tolerance.byzantine())));
     }
 

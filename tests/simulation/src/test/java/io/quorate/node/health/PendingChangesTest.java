@@ -3,6 +3,7 @@ package io.quorate.node.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.MemberChain;
+import io.quorate.chain.staking.ActivationForecast;
 import io.quorate.chain.staking.StakingCalls;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ class PendingChangesTest {
     private static List<String> pending(MemberChain chain) {
         return PendingChanges.of(
                         chain.ledger().configuration(chain.state()),
+                        ActivationForecast.of(chain.state()),
                         chain.ledger().schemas())
                 .stream()
                 .map(change -> change.epoch().map(String::valueOf).orElse("later") + ": " + change.text())

@@ -25,6 +25,15 @@ public final class ProductionNetwork implements AutoCloseable {
 
     public ProductionNetwork(Path directory) throws IOException, InterruptedException {
         machines = Machine.testnet(directory, 4, Machine.SHORT_EPOCHS);
+        try {
+            start();
+        } catch (InterruptedException | RuntimeException | AssertionError e) {
+            close();
+            throw e;
+        }
+    }
+
+    private void start() throws InterruptedException {
         machines.forEach(machine -> machine.start(Map.of("doppelganger-check", "false")));
         awaitBlocks();
         machine(1).succeed("token create shop --scope read --scope write:shop --prefix @orders --out " + token());

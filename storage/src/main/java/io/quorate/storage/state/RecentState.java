@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  * changed entries of each block are in {@link Column#RECENT} until a checkpoint holds them. After a start
  * {@link StateRecovery} replays them.
  *
- * <p>Commits come from one thread; reads may come from any.
+ * <p>Commits come from one thread. Reads may come from any, and see all changes of a block or none.
  */
 public final class RecentState implements MerkleState, AutoCloseable {
     static final Consumer<StateView> NO_READER = view -> {};
@@ -308,7 +308,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
             log += logged;
             long read = Optional.ofNullable(viewed.lowerKey(height)).orElse(-1L);
             StateLayer newest = layers.get(0);
-            changes.forEach((key, value) -> newest.put(key.toBytes(), value, height, read));
+            newest.putAll(changes, height, read);
             newest.tree().graft(changes.tree());
         }
     }

@@ -2,6 +2,7 @@ package io.quorate.storage.state;
 
 import io.quorate.protocol.checkpoint.StateDisk;
 import io.quorate.protocol.port.IndexedTransaction;
+import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.storage.rocks.Column;
 import io.quorate.storage.tree.TreeBuffer;
@@ -133,6 +134,11 @@ final class StateLayer {
         if (value.isPresent() && Column.ofState(key) == Column.TRANSACTIONS) {
             latestExpiry = Math.max(latestExpiry, IndexHorizon.expiryOf(value.get()));
         }
+    }
+
+    /** Calls {@link #put} for all changes of a block, which other threads then see at once. */
+    synchronized void putAll(StateChanges changes, long block, long viewed) {
+        changes.forEach((key, value) -> put(key.toBytes(), value, block, viewed));
     }
 
     /** Makes the layer immutable; later changes go to the next layer. */

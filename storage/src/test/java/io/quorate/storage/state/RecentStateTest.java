@@ -89,6 +89,39 @@ class RecentStateTest {
         }
     }
 
+    /** A health check that finds a validator's key must also find the account that the same block has created. */
+    @Test
+    void anotherThreadNeverSeesAPartOfABlock() {
+        try (Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL);
+                RecentState recent = new RecentState(database, Height.ZERO, Hash.ZERO, 16 << 20)) {
+            List<StateKey> keys = IntStream.range(0, 1_000)
+                    .mapToObj(number -> StateKey.of("k" + number))
+                    .sorted()
+                    .toList();
+            CompletableFuture<Void> commits = CompletableFuture.runAsync(() -> {
+                for (int height = 1; height <= 30; height++) {
+                    TreeMap<StateKey, Optional<byte[]>> changes = new TreeMap<>();
+                    for (StateKey key : keys) {
+                        changes.put(key, Optional.of(new byte[height]));
+                    }
+                    commit(recent, height, new StateChanges(changes));
+                }
+            });
+            List<Integer> heights = new ArrayList<>(List.of(0));
+            do {
+                for (StateKey key : List.of(keys.get(0), keys.get(keys.size() - 1))) {
+                    recent.get(key)
+                            .map(value -> value.length)
+                            .filter(height -> !height.equals(heights.get(heights.size() - 1)))
+                            .ifPresent(heights::add);
+                }
+            } while (!commits.isDone());
+            commits.join();
+
+            assertThat(heights).isSorted();
+        }
+    }
+
     /** RocksDB makes the name it is given a second name of the new table, and a kill may leave both. */
     @Test
     void aTableThatACrashLeftWithTwoNamesIsNotOverwritten() throws IOException {

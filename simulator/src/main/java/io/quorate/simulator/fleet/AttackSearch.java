@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -78,7 +79,7 @@ public final class AttackSearch {
             List<List<Rule>> known,
             Map<PlanSetting, Long> fixed,
             BiFunction<Scenario, RunObserver, Optional<Violation>> run) {
-        this.fixed = Map.copyOf(fixed);
+        this.fixed = new TreeMap<>(fixed);
         this.random = SeededRandom.of(seed, "search");
         this.plans = new RandomPlans(random, known);
         this.run = run;

@@ -76,7 +76,7 @@
     <caffeine.version>3.3.1</caffeine.version>
     <js-sha256.version>0.11.1</js-sha256.version>
     <httpcore.version>5.5.1</httpcore.version>
-    <jmdns.version>3.6.5</jmdns.version>
+    <jmdns.version>3.6.6</jmdns.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <!-- The newest for Jackson 2. -->
     <json-schema.version>2.0.8</json-schema.version>

@@ -12,7 +12,7 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>sdk</artifactId>
-      <version>0.7.0-SNAPSHOT</version>
+      <version>0.7.0</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

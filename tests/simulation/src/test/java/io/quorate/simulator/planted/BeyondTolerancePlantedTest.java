@@ -19,10 +19,15 @@ import org.junit.jupiter.api.Test;
 @Tag("planted")
 @Tag("nightly-searches")
 class BeyondTolerancePlantedTest {
+    /**
+     * The victim may be the first to gossip the forged vote as evidence, which the checks of its own votes would report
+     * before anybody is accused. So they are off.
+     */
     @Test
     void anHonestValidatorAccusedByForgedVotesIsReported() {
         with(
-                PlantedBug.VOTES_WITHOUT_SIGNATURES.plant(),
+                PlantedBug.VOTES_WITHOUT_SIGNATURES.plantWith(
+                        advise("simulator.cluster.Connections", "check", PlantedAdvice.Skip.class)),
                 () -> assertHonestNamed(
                         ProgramSimulation.run(BeyondToleranceScenarios.scenario(7, 3, "frame", 20, 1))));
     }

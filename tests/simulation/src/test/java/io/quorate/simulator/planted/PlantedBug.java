@@ -303,6 +303,13 @@ public enum PlantedBug implements Plantable {
         return plant(rewrites);
     }
 
+    /** Plants this bug together with another change. */
+    Planted plantWith(MethodRewrite other) {
+        List<MethodRewrite> both = new ArrayList<>(rewrites);
+        both.add(other);
+        return plant(both);
+    }
+
     /** Plants changes that are not in this list. */
     static Planted plant(MethodRewrite... rewrites) {
         return plant(List.of(rewrites));

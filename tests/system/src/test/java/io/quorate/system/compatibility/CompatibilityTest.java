@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * compatibility.md, Fixtures: this build reads what each release wrote. The script {@code record} says what that is.
  */
 @ParameterizedClass
-@ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0", "0.6.0"})
+@ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"})
 class CompatibilityTest {
     private static final String CHAIN = " --chain DIR/genesis.json";
 

@@ -35,9 +35,9 @@ updates:
     directory: /tests/lint
     schedule:
       interval: monthly
-    # Its package.json says why these stay at old versions.
+    # Its package.json says why this stays at an old version.
     ignore:
-      - dependency-name: "*"
+      - dependency-name: "typescript"
         update-types: ["version-update:semver-major"]
 
   - package-ecosystem: pip

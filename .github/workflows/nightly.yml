@@ -13,16 +13,18 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 95
     container:
-      image: debian:bookworm
+      image: python:3.15-bookworm
       # Some tests create network namespaces and mounts; the init process reaps the nodes that tests kill.
       options: --privileged --init
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends git ca-certificates
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
           # The upgrade test builds the previous release from the history.
           fetch-depth: 0
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
       # The workspace belongs to another user than the container's root.
       - run: git config --system --add safe.directory '*'
       - run: .ci/run nightly

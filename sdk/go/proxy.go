@@ -36,7 +36,7 @@ func proxyFor(target *url.URL) (*url.URL, error) {
 func isExempt(target *url.URL) bool {
 	_, listed := variable("no_proxy")
 	entries := []string{"localhost", "0.0.0.0", "::"} // the library adds the loopback addresses
-	for _, entry := range strings.Fields(strings.ReplaceAll(listed, ",", " ")) {
+	for entry := range strings.FieldsSeq(strings.ReplaceAll(listed, ",", " ")) {
 		// The library would read ".example.org" as the subdomains alone, and "[::2]" as a name.
 		entries = append(entries, strings.Trim(strings.TrimPrefix(entry, "*."), ".[]"))
 	}

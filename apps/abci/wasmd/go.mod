@@ -1,6 +1,6 @@
 module quorate.test/wasmd
 
-go 1.26
+go 1.27.0
 
 tool github.com/CosmWasm/wasmd/cmd/wasmd
 

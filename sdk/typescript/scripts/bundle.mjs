@@ -1,7 +1,7 @@
 // Turns the sources into the JavaScript of dist/, beside the declarations that tsc has written to dist/esm.
 //
-// The libraries are bundled, because as dependencies they would not work everywhere: those of noble are ES modules only
-// and demand Node.js 20, and jsonc-parser and ws call require() in ways that break other people's bundles. Protobuf
+// The libraries are bundled, because as dependencies they would not work everywhere: those of noble are ES modules only,
+// and jsonc-parser and ws call require() in ways that break other people's bundles. Protobuf
 // stays a dependency, since programs share its types with the code that they generate for their own modules.
 import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
@@ -39,7 +39,6 @@ const { metafile } = await build({
   entryPoints: ["src/**/*.ts"],
   platform: "node",
   outdir: "dist/esm",
-  inject: ["scripts/node-crypto.mjs"],
   // These switch off the optional native add-ons of ws.
   define: { "process.env.WS_NO_BUFFER_UTIL": "true", "process.env.WS_NO_UTF_8_VALIDATE": "true" },
   plugins: [importBuiltins],

@@ -1,11 +1,9 @@
 """Reads the JSON of a node, which may have any shape."""
 
 import re
-from typing import Any, TypeVar
+from typing import Any
 
 from quorate._errors import ChainChangedError, ProtocolError
-
-T = TypeVar("T")
 
 
 def find(json: object, *path: str) -> Any:
@@ -15,11 +13,11 @@ def find(json: object, *path: str) -> Any:
     return json
 
 
-def optional(json: object, name: str, kind: type[T]) -> T | None:
+def optional[T](json: object, name: str, kind: type[T]) -> T | None:
     return None if find(json, name) is None else required(json, name, kind)
 
 
-def required(json: object, name: str, kind: type[T]) -> T:
+def required[T](json: object, name: str, kind: type[T]) -> T:
     value = find(json, name)
     if type(value) is not kind or (isinstance(value, int) and not 0 <= value < 2**63):
         raise malformed(name)

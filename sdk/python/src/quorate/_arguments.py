@@ -2,9 +2,6 @@
 
 import os
 import re
-from typing import TypeVar
-
-T = TypeVar("T")
 
 MAX_INDEX = 2**63 - 1
 LOG_NAME = re.compile(r"(@|[A-Za-z0-9._-]{1,64}/)[A-Za-z0-9._-]{1,64}")
@@ -12,13 +9,13 @@ _KEY = re.compile(r"[A-Za-z0-9._-]{1,64}/[^\x00-\x1f\x7f-\x9f]*")
 _MAX_SECONDS = 365 * 86_400
 
 
-def of_type(what: str, value: T, *kinds: type) -> T:
+def of_type[T](what: str, value: T, *kinds: type) -> T:
     if not isinstance(value, kinds) or (isinstance(value, bool) and bool not in kinds):
         raise TypeError(f"{what} must be {' or '.join(kind.__name__ for kind in kinds)}, not {type(value).__name__}")
     return value
 
 
-def path(what: str, value: T) -> T:
+def path[T](what: str, value: T) -> T:
     """`open` would take a number for a file descriptor."""
     return of_type(what, value, str, os.PathLike)
 

@@ -3,13 +3,11 @@
 import hashlib
 import struct
 from collections.abc import Iterable
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from google.protobuf.message import DecodeError, Message
 
 from quorate._proto import wire_pb2 as wire
-
-M = TypeVar("M", bound=Message)
 
 FINALIZE = 3
 _HEADER = struct.Struct(">i32sqq32siqiii32s32s32s32s32s")
@@ -19,11 +17,11 @@ def sha256(*parts: bytes) -> bytes:
     return hashlib.sha256(b"".join(parts)).digest()
 
 
-def decode(kind: type[M], encoded: bytes) -> M | None:
+def decode[M: Message](kind: type[M], encoded: bytes) -> M | None:
     """The message, or None unless this is its canonical encoding. The type must have no maps."""
     try:
         message = kind.FromString(encoded)
-    except (DecodeError, UnicodeDecodeError):
+    except DecodeError, UnicodeDecodeError:
         return None
     message.DiscardUnknownFields()
     return message if message.SerializeToString() == encoded else None
@@ -47,7 +45,7 @@ class Header(NamedTuple):
     next_validators_hash: bytes
 
     @classmethod
-    def decode(cls, encoded: bytes) -> "Header":
+    def decode(cls, encoded: bytes) -> Header:
         return cls(*_HEADER.unpack(encoded))
 
     def encode(self) -> bytes:

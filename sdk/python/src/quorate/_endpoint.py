@@ -51,7 +51,7 @@ class Node:
         try:
             url = httpx.URL(_arguments.of_type("a node's URL", self.url, str))
             has_address = bool(url.host) and (url.port is None or 1 <= url.port <= 65_535)
-        except (httpx.InvalidURL, UnicodeError):
+        except httpx.InvalidURL, UnicodeError:
             url, has_address = httpx.URL(), False
         # The message omits the URL, which may contain a secret.
         if url.scheme not in ("http", "https") or not has_address or url.userinfo or re.search(r"[?#\s]", self.url):
@@ -186,7 +186,7 @@ class Endpoint:
             raise ProtocolError(f"{self.url} sent more than {_MAX_VALUES} values: use another node")
         try:
             response = json.loads(body)
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             response = None
         if remedy := _REFUSALS.get(status):
             raise AccessError(f"{self.name} refused the request with HTTP {status}: {remedy}")

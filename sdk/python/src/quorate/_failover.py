@@ -4,7 +4,7 @@ import logging
 import threading
 import time
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 from quorate import _arguments
 from quorate._endpoint import Endpoint, NoAnswerError, NotANodeError
@@ -23,8 +23,6 @@ from quorate._errors import (
 )
 from quorate._process import PerProcess
 from quorate._retries import is_busy, is_temporary, may_have_run
-
-T = TypeVar("T")
 
 logger = logging.getLogger("quorate")
 
@@ -67,7 +65,7 @@ class Nodes:
     def deadline(self, timeout: float | None) -> float:
         return time.monotonic() + (self.timeout if timeout is None else _arguments.seconds("timeout", timeout))
 
-    def run(self, deadline: float, attempt: Callable[[Endpoint, float], T]) -> T:
+    def run[T](self, deadline: float, attempt: Callable[[Endpoint, float], T]) -> T:
         """Makes attempts in rounds, each with its node and the time by which it must end.
 
         An attempt gets half of the time that is left if another node may still answer, and otherwise all of it. Busy
@@ -135,7 +133,7 @@ class Nodes:
         for node in self._order:
             node.close()
 
-    def _ask(self, node: Endpoint, deadline: float, has_other: bool, attempt: Callable[[Endpoint, float], T]) -> T:
+    def _ask[T](self, node: Endpoint, deadline: float, has_other: bool, attempt: Callable[[Endpoint, float], T]) -> T:
         while True:
             try:
                 return attempt(node, (time.monotonic() + deadline) / 2 if has_other else deadline)

@@ -2,7 +2,9 @@
 
 from typing import Any
 
-from quorate._encoding import FINALIZE, Header, M, decode, signers
+from google.protobuf.message import Message
+
+from quorate._encoding import FINALIZE, Header, decode, signers
 from quorate._errors import VerificationError, require
 from quorate._proto import wire_pb2 as wire
 from quorate._proto.transaction_pb2 import Transaction, TransactionBody, TransactionResult
@@ -54,7 +56,7 @@ def read_transaction(encoded: bytes) -> tuple[Transaction, TransactionBody]:
     return signed, body
 
 
-def _canonical(kind: type[M], encoded: bytes) -> M:
+def _canonical[M: Message](kind: type[M], encoded: bytes) -> M:
     message = decode(kind, encoded)
     if message is None:
         raise _not_canonical(kind.__name__)

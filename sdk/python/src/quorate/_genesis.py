@@ -35,13 +35,13 @@ class Genesis:
     validators: tuple[tuple[bytes, int], ...] = field(repr=False)
 
     @classmethod
-    def load(cls, path: str | os.PathLike[str]) -> "Genesis":
+    def load(cls, path: str | os.PathLike[str]) -> Genesis:
         """Reads a file. Raises `OSError`, or `ValueError` if it is invalid."""
         with open(_arguments.path("the genesis file's path", path), "rb") as file:
             return cls.parse(file.read(_MAX_BYTES + 1))
 
     @classmethod
-    def parse(cls, content: bytes | str) -> "Genesis":
+    def parse(cls, content: bytes | str) -> Genesis:
         """Reads the content of a file. Raises `ValueError` if it is invalid."""
         _arguments.of_type("the content of a genesis file", content, bytes, str)
         try:

@@ -29,7 +29,7 @@ class Position:
                 object.__setattr__(self, name, _arguments.hash_hex(f"a position's {name}", value))
 
     @classmethod
-    def parse(cls, text: str) -> "Position":
+    def parse(cls, text: str) -> Position:
         """Reads `CHAIN:INDEX:HASH`, `INDEX:HASH` or `INDEX`, and raises `ValueError` for any other text."""
         match = _TEXT.fullmatch(_arguments.of_type("a position's text", text, str))
         if not match:

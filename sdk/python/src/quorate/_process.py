@@ -2,12 +2,9 @@
 
 import os
 from collections.abc import Callable
-from typing import Generic, TypeVar
-
-T = TypeVar("T")
 
 
-class PerProcess(Generic[T]):
+class PerProcess[T]:
     """A value of which each process creates its own. Thread-safe.
 
     A child inherits its parent's sockets, and locks in whatever state the parent's threads have left them. This looks

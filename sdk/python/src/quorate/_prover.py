@@ -7,15 +7,15 @@ from collections.abc import Callable, Mapping, Sequence
 from google.protobuf.message import Message
 
 from quorate._answers import other_chain, required, required_hex
-from quorate._claims import Transaction
-from quorate._encoding import M, decode
+from quorate._claims import Claim, Transaction
+from quorate._encoding import decode
 from quorate._endpoint import Endpoint
 from quorate._errors import UnsupportedReceiptError, VerificationError, require
 from quorate._failover import Nodes
 from quorate._finality import OtherChainError
 from quorate._process import PerProcess
 from quorate._proto.chain_pb2 import Operation, OperationResult
-from quorate._verifier import C, Verifier
+from quorate._verifier import Verifier
 
 
 class Prover:
@@ -29,7 +29,7 @@ class Prover:
         self._max_age = max_age
         self._lock = PerProcess(threading.Lock)
 
-    def prove(
+    def prove[C: Claim](
         self,
         node: Endpoint,
         end: float,
@@ -51,7 +51,7 @@ class Prover:
             self.height = max(self.height, block.height)
         return claim
 
-    def prove_calls(
+    def prove_calls[M: Message](
         self, answer: object, module: str, calls: Sequence[Message], kind: type[M], after: int, deadline: float
     ) -> tuple[Transaction, list[M]]:
         """Proves that the transaction of a write's answer made these calls in a block above `after`, with results."""
@@ -77,7 +77,9 @@ class Prover:
 
         return self.nodes.run(deadline, attempt)
 
-    def _fetch(self, node: Endpoint, end: float, params: Mapping[str, object], verify: Callable[[bytes], C]) -> C:
+    def _fetch[C: Claim](
+        self, node: Endpoint, end: float, params: Mapping[str, object], verify: Callable[[bytes], C]
+    ) -> C:
         receipt = required_hex(node.call("chain.receipt", {**params, **self._origin}, end), "receipt")
         try:
             return verify(receipt)

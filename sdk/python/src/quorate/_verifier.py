@@ -4,7 +4,7 @@ import io
 import os
 from collections.abc import Callable
 from dataclasses import replace
-from typing import BinaryIO, TypeVar
+from typing import BinaryIO
 
 from quorate import _arguments
 from quorate._claims import Claim, Entry, Export, KeyState, LogRange, Transaction, Unexecuted
@@ -16,8 +16,6 @@ from quorate._form import read_receipt
 from quorate._genesis import Genesis
 from quorate._state import DECISION_TABLES, prove_entries, prove_entry
 from quorate._transactions import prove_execution, prove_unexecuted
-
-C = TypeVar("C", bound=Claim)
 
 
 class Verifier:
@@ -115,7 +113,7 @@ class Verifier:
         require((claim.id, claim.expiry_millis) == wanted, "claim", "it is about another transaction or expiry")
         return claim
 
-    def _verify_as(self, kind: type[C], receipt: bytes, description: str) -> C:
+    def _verify_as[C: Claim](self, kind: type[C], receipt: bytes, description: str) -> C:
         claim = self.verify(receipt)
         if not isinstance(claim, kind):
             raise VerificationError("claim", f"it does not prove {description}")

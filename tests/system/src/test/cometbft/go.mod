@@ -1,6 +1,6 @@
 module quorate.test/cometbft
 
-go 1.26
+go 1.27.0
 
 // Only scripts/abci-benchmark builds CometBFT's own command.
 tool github.com/cometbft/cometbft/cmd/cometbft
@@ -8,10 +8,10 @@ tool github.com/cometbft/cometbft/cmd/cometbft
 require (
 	github.com/cometbft/cometbft v0.40.1
 	github.com/cometbft/cometbft-db v0.14.1
-	github.com/cosmos/iavl v1.2.8
-	golang.org/x/crypto v0.54.0
-	golang.org/x/sys v0.47.0
-	google.golang.org/protobuf v1.36.11
+	github.com/cosmos/iavl v1.2.9
+	golang.org/x/crypto v0.62.0
+	golang.org/x/sys v0.51.0
+	google.golang.org/protobuf v1.36.12
 )
 
 require (
@@ -154,13 +154,13 @@ require (
 	go.uber.org/zap v1.27.0 // indirect
 	go.yaml.in/yaml/v3 v3.0.4 // indirect
 	golang.org/x/exp v0.0.0-20260410095643-746e56fc9e2f // indirect
-	golang.org/x/mod v0.37.0 // indirect
-	golang.org/x/net v0.57.0 // indirect
-	golang.org/x/sync v0.22.0 // indirect
-	golang.org/x/telemetry v0.0.0-20260625142307-59b4966ccb57 // indirect
-	golang.org/x/text v0.40.0 // indirect
+	golang.org/x/mod v0.43.0 // indirect
+	golang.org/x/net v0.65.0 // indirect
+	golang.org/x/sync v0.25.0 // indirect
+	golang.org/x/telemetry v0.0.0-20261116191925-e77a43154acb // indirect
+	golang.org/x/text v0.45.0 // indirect
 	golang.org/x/time v0.12.0 // indirect
-	golang.org/x/tools v0.47.0 // indirect
+	golang.org/x/tools v0.53.0 // indirect
 	google.golang.org/genproto/googleapis/rpc v0.0.0-20260414002931-afd174a4e478 // indirect
 	google.golang.org/grpc v1.82.1 // indirect
 	gopkg.in/yaml.v3 v3.0.1 // indirect

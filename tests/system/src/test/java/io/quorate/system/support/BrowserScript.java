@@ -50,7 +50,7 @@ public final class BrowserScript implements AutoCloseable {
     /** Runs unit tests of the dashboard's own files with Node.js, without a browser. */
     public static void runWithoutBrowser(Path directory, String tests, List<String> files)
             throws IOException, InterruptedException {
-        Path runner = Programs.require("node", "apt-get install nodejs");
+        Path runner = Programs.require("node", "install Node.js 26 or newer");
         Files.copy(SOURCES.resolve(tests), directory.resolve(tests));
         for (String file : files) {
             Files.copy(PAGE.resolve(file), directory.resolve(file));
@@ -70,7 +70,7 @@ public final class BrowserScript implements AutoCloseable {
     /** Starts a script on a node's dashboard, with a new browser profile. */
     public static BrowserScript start(Path directory, String script, String url, String... more) throws IOException {
         Path chromium = Programs.require("chromium", "apt-get install --no-install-recommends chromium");
-        Path runner = Programs.require("node", "apt-get install nodejs");
+        Path runner = Programs.require("node", "install Node.js 26 or newer");
         Path home = Files.createTempDirectory(directory, "browser");
         List<String> command = new ArrayList<>(List.of(
                 runner.toString(),

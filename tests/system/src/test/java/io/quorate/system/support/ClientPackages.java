@@ -31,7 +31,7 @@ public final class ClientPackages {
                 FileLock lock = file.lock()) {
             assertThat(lock.isValid()).isTrue();
             if (Files.notExists(installed) || !Files.readString(installed).equals(project)) {
-                Path system = Programs.require("python3", "apt-get install python3-venv");
+                Path system = Programs.require("python3", "install Python 3.15 or newer");
                 succeed(system.toString(), "-m", "venv", "--clear", HOME + "/python");
                 succeed(python.toString(), "-m", "pip", "install", "--no-compile", "--editable", PYTHON + "[test]");
                 Files.writeString(installed, project);
@@ -71,7 +71,7 @@ public final class ClientPackages {
     }
 
     static Path go() {
-        return Programs.require("go", "install Go 1.26 or newer");
+        return Programs.require("go", "install Go 1.27 or newer");
     }
 
     private static void succeed(String... command) throws IOException, InterruptedException {

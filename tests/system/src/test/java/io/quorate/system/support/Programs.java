@@ -25,7 +25,7 @@ public final class Programs {
 
     /** Copies the files of an npm package into a directory, and installs the package's dependencies. */
     public static void npm(Path from, Path directory, String... files) throws IOException, InterruptedException {
-        Path npm = require("npm", "apt-get install nodejs npm");
+        Path npm = require("npm", "install Node.js 26 or newer");
         for (String file : files) {
             Files.copy(from.resolve(file), directory.resolve(file));
         }

@@ -10,7 +10,7 @@ public final class TypeScriptPackage {
     private final Shell shell;
 
     public TypeScriptPackage(Path directory) throws IOException, InterruptedException {
-        Programs.require("npm", "apt-get install nodejs npm");
+        Programs.require("npm", "install Node.js 26 or newer");
         shell = Shell.in(directory);
         run("(cd '" + Path.of("../..").toAbsolutePath() + "' && tar -c"
                 + " --exclude=sdk/typescript/{node_modules,build,dist}"

@@ -52,7 +52,7 @@ class CometApplicationsTest {
     @BeforeAll
     @Timeout(value = BUILD_MINUTES + 1, unit = TimeUnit.MINUTES)
     static void build(@TempDir Path output) throws Exception {
-        String go = Programs.require("go", "install Go 1.26 or newer, as .ci/run does")
+        String go = Programs.require("go", "install Go 1.27 or newer, as .ci/run does")
                 .toString();
         List<String> command = List.of(go, "-C", "src/test/cometbft", "build", "-buildvcs=false", "-o", DRIVER, ".");
         Programs.Ran built = Programs.run(output, "", command, BUILD_MINUTES);

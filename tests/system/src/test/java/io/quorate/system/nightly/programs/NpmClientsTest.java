@@ -16,7 +16,7 @@ class NpmClientsTest {
 
     @Test
     void thirdPartyClientsWork(@TempDir Path directory) throws Exception {
-        Path script = Programs.require("node", "apt-get install nodejs");
+        Path script = Programs.require("node", "install Node.js 26 or newer");
         Programs.npm(SOURCES, directory, "package.json", "package-lock.json", "clients.js");
 
         try (InProcessCluster cluster =

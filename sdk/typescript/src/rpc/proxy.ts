@@ -1,4 +1,5 @@
 // Outgoing proxies in Node.js (rpc-access.md, Outgoing proxy).
+import { once } from "node:events";
 import { request, type RequestOptions } from "node:http";
 import { BlockList, isIP, type Socket } from "node:net";
 import { connect } from "node:tls";
@@ -56,6 +57,18 @@ function isInRange(address: string, range: string): boolean {
   return subnet.check(address, family);
 }
 
+/** Waits for the handshake, because a request refuses a socket on which data has arrived, even that of TLS itself. */
+async function secured(socket: Socket, host: string, signal: AbortSignal): Promise<Socket> {
+  const secure = connect({ socket, host, servername: isIP(host) ? undefined : host });
+  try {
+    await once(secure, "secureConnect", { signal });
+    return secure;
+  } catch (error) {
+    secure.destroy();
+    throw error;
+  }
+}
+
 /** The way to one URL through a proxy. The variable's value may contain a password, so no error repeats it. */
 class HttpProxy {
   /** For messages. */
@@ -111,12 +124,11 @@ class HttpProxy {
     const isTls = protocol === "https:";
     const target = `${hostname}:${portOf(this.#url)}`;
     const headers = { Host: target, ...this.#credentials };
-    const host = normalized(hostname);
     return new Promise((resolve, reject) => {
       request({ ...this.#address, agent: false, method: "CONNECT", path: target, headers, signal })
         .on("connect", ({ statusCode = 0 }, socket) => {
           if (statusCode >= 200 && statusCode < 300) {
-            return resolve(isTls ? connect({ socket, host, servername: isIP(host) ? undefined : host }) : socket);
+            return resolve(isTls ? secured(socket, normalized(hostname), signal) : socket);
           }
           socket.destroy();
           const kind = statusCode >= 500 || statusCode === 408 || statusCode === 429 ? "unavailable" : "denied";

@@ -28,7 +28,7 @@ public final class ChildProcess implements AutoCloseable {
                         Child.class.getName(),
                         job,
                         basePath.toString())
-                .redirectErrorStream(true)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start());
     }
 

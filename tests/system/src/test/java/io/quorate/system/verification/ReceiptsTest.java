@@ -31,7 +31,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class ReceiptsTest {
     /** Classes that a process would load if it used the network or opened a base path. */
     private static final List<String> NEVER_LOADED = List.of(
-            " java.net.Socket ", " java.net.http.", " sun.nio.ch.SocketChannelImpl ", " io.netty.", " org.rocksdb.");
+            " java.net.Socket ", " java.net.http.", " sun.nio.ch.Net ", " io.netty.", " org.rocksdb.");
 
     @AutoClose
     private InProcessCluster cluster;

@@ -490,7 +490,7 @@ class SimulateCommandTest {
                     --byzantine silent               | simulate: --byzantine needs --faulty N: the number of Byzantine nodes
                     --minutes 5                      | simulate: --minutes requires --mix or --search
                     --search                         | simulate: --search requires --minutes
-                    --search --minutes 1 --nodes 5   | simulate: --nodes cannot be combined with --search, which takes it from the plan
+                    --search --minutes 1 --faulty 1  | simulate: --faulty cannot be combined with --search, which takes it from the plan
                     --plan a.plan --mix              | simulate: --plan cannot be combined with --mix, which draws its own attacks
                     --without 1                      | simulate: --without requires --mix
                     --partition 5s..1s               | simulate: --partition 5s..1s: it ends before it begins

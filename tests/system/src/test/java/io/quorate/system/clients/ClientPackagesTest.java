@@ -1,6 +1,7 @@
 package io.quorate.system.clients;
 
 import io.quorate.system.support.ClientPackages;
+import io.quorate.system.support.Programs;
 import io.quorate.system.support.Shell;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,6 +35,20 @@ class ClientPackagesTest {
                 test -z "$("$(go env GOROOT)/bin/gofmt" -l .)"
                 go vet -tags network ./...
                 go test -count=1 ./...
+                """);
+    }
+
+    /** {@link TypeScriptClientTest} checks the driver for TypeScript. */
+    @Test
+    void theClientBenchmarkAndItsDriversPassTheirLinters() throws Exception {
+        Programs.require("shellcheck", "apt-get install shellcheck");
+        ClientPackages.succeed(shell, ClientPackages.PYTHON, """
+                drivers=../../tests/client-benchmark
+                shellcheck ../../scripts/client-benchmark
+                python3 -m ruff format --check --no-cache --config pyproject.toml $drivers/driver.py
+                python3 -m mypy --cache-dir /dev/null $drivers/driver.py
+                test -z "$("$(go env GOROOT)/bin/gofmt" -l $drivers)"
+                go -C ../go vet $drivers/driver.go
                 """);
     }
 }

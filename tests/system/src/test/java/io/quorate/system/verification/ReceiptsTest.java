@@ -30,8 +30,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @TestInstance(Lifecycle.PER_CLASS)
 class ReceiptsTest {
     /** Classes that a process would load if it used the network or opened a base path. */
-    private static final List<String> NEVER_LOADED = List.of(
-            " java.net.Socket ", " java.net.http.", " sun.nio.ch.Net ", " io.netty.", " org.rocksdb.");
+    private static final List<String> NEVER_LOADED =
+            List.of(" java.net.Socket ", " java.net.http.", " sun.nio.ch.Net ", " io.netty.", " org.rocksdb.");
 
     @AutoClose
     private InProcessCluster cluster;

@@ -20,6 +20,14 @@ updates:
         versions: ["[2.24,)"]
       - dependency-name: "io.github.git-commit-id:git-commit-id-maven-plugin"
         versions: ["[9.3,)"]
+      - dependency-name: "org.apache.maven.plugins:maven-enforcer-plugin"
+        versions: ["[3.8,)"]
+      - dependency-name: "org.apache.maven.plugins:maven-invoker-plugin"
+        versions: ["[3.11,)"]
+      - dependency-name: "org.apache.maven.plugins:maven-source-plugin"
+        versions: ["[3.5,)"]
+      - dependency-name: "org.apache.maven.plugins:maven-surefire-plugin"
+        versions: ["[3.7,)"]
       - dependency-name: "org.junit*"
         versions: ["[6,)"]
 

@@ -11,6 +11,7 @@ import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
+import java.security.MessageDigest;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.Certificate;
@@ -29,18 +30,21 @@ import org.bouncycastle.asn1.DERBitString;
 import org.bouncycastle.asn1.DERSequence;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.Extensions;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.asn1.x509.TBSCertificate;
 import org.bouncycastle.asn1.x509.Time;
 import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
-/** A private certificate authority, which writes PEM files into a directory. */
+/** A private certificate authority, which writes PEM files into a directory. They pass the strict checks of Python. */
 public final class TestAuthority {
     private static final AlgorithmIdentifier ALGORITHM = new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
     private static final Duration VALIDITY = Duration.ofDays(30);
@@ -53,7 +57,11 @@ public final class TestAuthority {
     public TestAuthority(Path directory, String name) throws GeneralSecurityException, IOException {
         this.directory = directory;
         this.name = name;
-        Extension authority = Extension.create(Extension.basicConstraints, true, new BasicConstraints(true));
+        Extension[] authority = {
+            Extension.create(Extension.basicConstraints, true, new BasicConstraints(true)),
+            Extension.create(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign)),
+            Extension.create(Extension.subjectKeyIdentifier, false, new SubjectKeyIdentifier(keyId()))
+        };
         Files.writeString(
                 file(),
                 certificate(
@@ -62,6 +70,10 @@ public final class TestAuthority {
                         authority,
                         Instant.now().minus(VALIDITY),
                         Instant.now().plus(VALIDITY)));
+    }
+
+    private byte[] keyId() throws GeneralSecurityException {
+        return MessageDigest.getInstance("SHA-256").digest(keys.getPublic().getEncoded());
     }
 
     /** The authority's own certificate. */
@@ -105,16 +117,13 @@ public final class TestAuthority {
         KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
         generator.initialize(algorithm.equals("RSA") ? 2_048 : 256);
         KeyPair server = generator.generateKeyPair();
-        GeneralNames names = new GeneralNames(subjects);
+        Extension[] extensions = {
+            Extension.create(Extension.subjectAlternativeName, false, new GeneralNames(subjects)),
+            Extension.create(Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(keyId()))
+        };
         TlsPaths files = new TlsPaths(directory.resolve("cert.pem"), directory.resolve("key.pem"));
         Files.writeString(
-                files.certificate(),
-                certificate(
-                        "node",
-                        server.getPublic(),
-                        Extension.create(Extension.subjectAlternativeName, false, names),
-                        notBefore,
-                        notAfter));
+                files.certificate(), certificate("node", server.getPublic(), extensions, notBefore, notAfter));
         Files.deleteIfExists(files.key());
         PrivateFile.write(
                 files.key(),
@@ -144,7 +153,8 @@ public final class TestAuthority {
         return context;
     }
 
-    private String certificate(String subject, PublicKey key, Extension extension, Instant notBefore, Instant notAfter)
+    private String certificate(
+            String subject, PublicKey key, Extension[] extensions, Instant notBefore, Instant notAfter)
             throws GeneralSecurityException, IOException {
         V3TBSCertificateGenerator generator = new V3TBSCertificateGenerator();
         generator.setSerialNumber(new ASN1Integer(++serial));
@@ -154,7 +164,7 @@ public final class TestAuthority {
         generator.setStartDate(new Time(Date.from(notBefore)));
         generator.setEndDate(new Time(Date.from(notAfter)));
         generator.setSubjectPublicKeyInfo(SubjectPublicKeyInfo.getInstance(key.getEncoded()));
-        generator.setExtensions(new Extensions(extension));
+        generator.setExtensions(new Extensions(extensions));
         TBSCertificate body = generator.generateTBSCertificate();
         Signature signer = Signature.getInstance("SHA256withECDSA");
         signer.initSign(keys.getPrivate());

@@ -130,11 +130,11 @@ public final class DevnetProcess {
         process.destroy();
     }
 
-    /** Waits until the process has ended, and kills it after a timeout. */
+    /** Waits until the process has ended and freed its ports and files. After a timeout, it kills it. */
     void awaitStop() {
         try {
             if (!process.waitFor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
+                var unused = process.destroyForcibly().waitFor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             }
         } catch (InterruptedException e) {
             process.destroyForcibly();

@@ -24,8 +24,9 @@ async function press(page, text) {
 }
 
 async function createPasskey(page) {
+  // A fresh document offers a new passkey. A change of the fragment alone would not load one.
+  await page.goto('about:blank');
   await page.goto(`${origin}/#passkey`);
-  await page.reload();
   await untilSays(page, '#person', 'acme/ann');
   await press(page, 'Create a passkey');
   await page.locator('#passkey-line').waitFor();

@@ -1,5 +1,6 @@
 package io.quorate.network.http;
 
+import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.PrivateFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
-import java.security.MessageDigest;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.Certificate;
@@ -72,8 +72,8 @@ public final class TestAuthority {
                         Instant.now().plus(VALIDITY)));
     }
 
-    private byte[] keyId() throws GeneralSecurityException {
-        return MessageDigest.getInstance("SHA-256").digest(keys.getPublic().getEncoded());
+    private byte[] keyId() {
+        return Sha256.hash(keys.getPublic().getEncoded()).toBytes();
     }
 
     /** The authority's own certificate. */

@@ -1,6 +1,6 @@
 # The settings of the chart: see docs/operate/kubernetes.md. Helm refuses a value that is not listed here.
 
-# Required. The image that you have built and pushed, such as registry.example.org/quorate:0.7.0.
+# Required. The image that you have built and pushed, such as registry.example.org/quorate:0.8.0.
 image: ""
 imagePullPolicy: IfNotPresent
 imagePullSecrets: []

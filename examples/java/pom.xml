@@ -12,7 +12,7 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>sdk</artifactId>
-      <version>0.7.0</version>
+      <version>0.8.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

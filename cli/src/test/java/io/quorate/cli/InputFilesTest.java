@@ -128,10 +128,17 @@ class InputFilesTest {
                 .isEqualTo("0123456789abcdef");
     }
 
+    @Test
+    void aGenesisFileInUtf16IsTheSameChain() throws IOException {
+        saveWithMark("genesis.json", new String(DevelopmentChains.bytes("dev"), UTF_8), UTF_16LE);
+
+        assertThat(run("genesis show DIR/genesis.json").out())
+                .contains(Chains.load("dev").chain().toString());
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "genesis show DIR/file",
                 "--config DIR/file",
                 "member sign DIR/file",
                 "proposal new --admit DIR/file --stake 1 --alice",

@@ -3,6 +3,7 @@ package io.quorate.client;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
+import io.quorate.api.http.TrustedNetwork;
 import io.quorate.api.settings.WrittenPath;
 import io.quorate.api.text.Nearest;
 import io.quorate.api.text.Syntax;
@@ -92,6 +93,13 @@ public record Profiles(Optional<String> defaultName, SortedMap<String, SortedMap
     private static SortedMap<String, String> settings(String profile, JsonNode section) {
         SortedMap<String, String> settings = new TreeMap<>();
         section.forEachEntry((key, value) -> {
+            if (key.equals(TrustedNetwork.SETTING)) {
+                if (!value.isBoolean()) {
+                    throw new IllegalArgumentException(profile + ": " + key + " must be true or false, without quotes");
+                }
+                settings.put(key, value.asText());
+                return;
+            }
             List<JsonNode> items = key.equals("rpc") && value.isArray() && !value.isEmpty()
                     ? value.valueStream().toList()
                     : List.of(value);

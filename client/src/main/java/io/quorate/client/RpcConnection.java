@@ -2,7 +2,10 @@ package io.quorate.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.http.HostText;
+import io.quorate.api.http.TrustedNetwork;
 import io.quorate.api.rpc.MethodKind;
+import io.quorate.api.text.SavedText;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
 import java.io.IOException;
@@ -10,10 +13,12 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * A JSON-RPC 2.0 connection over HTTP to one node at a time. Responses are not verified. A response longer than {@link
@@ -32,6 +37,7 @@ public final class RpcConnection implements AutoCloseable {
     private static final Duration MAX_TIMEOUT = Duration.ofDays(36_500);
 
     private static final int MAX_PORT = 65_535;
+    private static final Pattern SCHEME = Pattern.compile("(?i)^https?:");
 
     private final Session session;
     private final Duration timeout;
@@ -45,8 +51,11 @@ public final class RpcConnection implements AutoCloseable {
      * @param url such as {@code http://127.0.0.1:9944}; it must not contain a user name or password
      * @param token supplies the token for {@code Authorization: Bearer}, for each request, so that it can be replaced
      * @param authorities whom to trust for an https URL; empty for the platform's authorities
+     * @param trustedNetwork whether the token may be sent unencrypted, to an http URL outside loopback. The environment
+     *     variable {@code QUORATE_CLIENT_TRUSTED_NETWORK=true} allows that too
      */
-    public record Node(URI url, Supplier<Optional<String>> token, Optional<Authorities> authorities) {
+    public record Node(
+            URI url, Supplier<Optional<String>> token, Optional<Authorities> authorities, boolean trustedNetwork) {
         /**
          * @throws IllegalArgumentException if it is not an HTTP URL or has a password, or the token has a line break
          */
@@ -57,6 +66,13 @@ public final class RpcConnection implements AutoCloseable {
                     .isPresent()) {
                 throw new IllegalArgumentException("the token must not contain a line break");
             }
+        }
+
+        /**
+         * @throws IllegalArgumentException if it is not an HTTP URL or has a password, or the token has a line break
+         */
+        public Node(URI url, Supplier<Optional<String>> token, Optional<Authorities> authorities) {
+            this(url, token, authorities, false);
         }
 
         /**
@@ -75,7 +91,26 @@ public final class RpcConnection implements AutoCloseable {
 
         /** A copy that trusts only these authorities. */
         public Node trusting(Authorities others) {
-            return new Node(url, token, Optional.of(others));
+            return new Node(url, token, Optional.of(others), trustedNetwork);
+        }
+
+        /** A copy whose token may, or may not, be sent unencrypted. */
+        public Node trustedNetwork(boolean trusted) {
+            return new Node(url, token, authorities, trusted);
+        }
+
+        /** Refuses a token that must not go to this URL: now, and at each request, since the supplier may get one later. */
+        Node guarded() {
+            if (trustedNetwork || !TrustedNetwork.isNeededFor(url, System.getenv())) {
+                return this;
+            }
+            Supplier<Optional<String>> none = () -> {
+                if (token.get().isPresent()) {
+                    throw new IllegalArgumentException(TrustedNetwork.refusal(url, "call trustedNetwork(true) or set"));
+                }
+                return Optional.empty();
+            };
+            return new Node(url, none, authorities);
         }
 
         @Override
@@ -90,7 +125,7 @@ public final class RpcConnection implements AutoCloseable {
      * @param url such as {@code http://127.0.0.1:9944}
      * @param timeout request timeout, in addition to the wait time of a call
      * @param token the token for {@code Authorization: Bearer}, if the node requires one
-     * @throws IllegalArgumentException if it is not an HTTP URL
+     * @throws IllegalArgumentException if it is not an HTTP URL, or the token would be sent {@linkplain Node unencrypted}
      */
     public RpcConnection(String url, Duration timeout, Optional<String> token) {
         this(List.of(new Node(url, token)), timeout);
@@ -100,11 +135,11 @@ public final class RpcConnection implements AutoCloseable {
      * Creates a connection to the first of these nodes that answers. Sends nothing yet.
      *
      * @param timeout maximum time for a call at all nodes together, in addition to the wait time of a call
-     * @throws IllegalArgumentException if there is no node
+     * @throws IllegalArgumentException if there is no node, or a token would be sent {@linkplain Node unencrypted}
      */
     public RpcConnection(List<Node> nodes, Duration timeout) {
         this(
-                new Session(nodes, System::nanoTime),
+                new Session(nodes.stream().map(Node::guarded).toList(), System::nanoTime),
                 min(timeout, MAX_TIMEOUT),
                 Consistency.BOUNDED,
                 System.nanoTime() + MAX_TIMEOUT.toNanos());
@@ -222,7 +257,9 @@ public final class RpcConnection implements AutoCloseable {
         return url.contains("@");
     }
 
-    private static URI uri(String url) {
+    private static URI uri(String text) {
+        String url = SCHEME.matcher(SavedText.trimmed(text))
+                .replaceFirst(scheme -> scheme.group().toLowerCase(Locale.ROOT));
         if (hasUser(url)) {
             throw new IllegalArgumentException(
                     "a node's URL must not contain a user name or password: pass a token instead");
@@ -233,15 +270,17 @@ public final class RpcConnection implements AutoCloseable {
                 throw new IllegalArgumentException(
                         "invalid node URL \"" + redacted(url) + "\": a port is from 1 to " + MAX_PORT);
             }
-            if (uri.getHost() != null && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
+            if (uri.getHost() != null
+                    && !HostText.isAmbiguous(uri.getHost())
+                    && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
                 return uri.getPath().isEmpty() ? uri.resolve("/") : uri;
             }
         } catch (URISyntaxException e) {
             throw new IllegalArgumentException("invalid node URL \"" + redacted(url) + "\": "
                     + e.getReason()); // the cause would repeat the whole URL
         }
-        throw new IllegalArgumentException(
-                "invalid node URL \"" + redacted(url) + "\": write it as http://HOST:PORT or https://HOST:PORT");
+        throw new IllegalArgumentException("invalid node URL \"" + redacted(url)
+                + "\": write it as http://HOST:PORT or https://HOST:PORT, with a name or a full IP address");
     }
 
     /** The URL of the node that calls go to. */

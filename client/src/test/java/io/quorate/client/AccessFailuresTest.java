@@ -1,17 +1,20 @@
 package io.quorate.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +50,18 @@ class AccessFailuresTest {
                 AccessException.class,
                 () -> new RpcConnection(List.of(nodes), Duration.ofMinutes(1))
                         .call("net.peers", RpcConnection.parameters(), Duration.ZERO));
+    }
+
+    @Test
+    void aTokenThatAppearsLaterIsNotSentUnencryptedEither() {
+        AtomicReference<Optional<String>> token = new AtomicReference<>(Optional.empty());
+        RpcConnection.Node node =
+                new RpcConnection.Node(URI.create("http://node.example"), token::get, Optional.empty()).guarded();
+        assertThat(node.token().get()).isEmpty();
+
+        token.set(Optional.of(SECRET));
+
+        assertThatIllegalArgumentException().isThrownBy(node.token()::get).withMessageContaining("unencrypted");
     }
 
     @ParameterizedTest

@@ -36,8 +36,10 @@ class HiddenSwitchesTest {
                 // A tree without the applications has fewer.
                 .isSubsetOf(
                         "CredentialOptions: getenv()",
+                        "Credentials: getenv()", // the trusted network
                         "Main: getenv(\"HOME\")",
                         "QuorateBuilder: getenv()", // the profiles
+                        "RpcConnection: getenv()", // the trusted network
                         "Session: getenv()", // the outgoing proxy
                         "StartBenchmark: getenv(ChildProcesses.JAVA_OPTIONS)", // only printed with its figures
                         "Terminal: getenv()",

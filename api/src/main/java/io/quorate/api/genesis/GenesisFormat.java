@@ -9,6 +9,7 @@ import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.api.text.Durations;
 import io.quorate.chain.ModuleSchemas;
+import io.quorate.crypto.file.SmallFile;
 import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.protocol.types.ChainId;
@@ -37,11 +38,11 @@ public final class GenesisFormat {
      * @throws GenesisException if the file is invalid, with all problems
      */
     public static Genesis read(Path file) throws IOException {
-        return parse(TextFile.read(file, MAX_BYTES), "genesis file " + file);
+        return parse(SmallFile.read(file, MAX_BYTES), "genesis file " + file);
     }
 
     /**
-     * Parses the content of a genesis file.
+     * Parses the content of a genesis file, which is in UTF-8, or in UTF-16 with a byte order mark.
      *
      * @param source name of the source in error messages
      * @throws GenesisException if the file is invalid, with all problems
@@ -50,8 +51,8 @@ public final class GenesisFormat {
         if (bytes.length > MAX_BYTES) {
             throw new GenesisException(source + " is longer than " + MAX_BYTES + " bytes");
         }
-        Genesis content =
-                GenesisReader.read(bytes, source, Applications.modules().schemas());
+        Genesis content = GenesisReader.read(
+                TextFile.toUtf8(bytes), source, Applications.modules().schemas());
         return content.withChain(new ChainId(Sha256.hash(DOMAIN, canonical(content))));
     }
 

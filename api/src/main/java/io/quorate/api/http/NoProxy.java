@@ -2,7 +2,6 @@ package io.quorate.api.http;
 
 import java.math.BigInteger;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,12 +14,7 @@ final class NoProxy {
     /** A proxy would connect to its own machine, and would see the operator's token. */
     private static final String THIS_MACHINE = "localhost,127.0.0.0/8,::1,0.0.0.0,::";
 
-    private static final String BYTE = "(25[0-5]|2[0-4]\\d|[01]?\\d?\\d)";
-    private static final Pattern IPV4 = Pattern.compile("(" + BYTE + "\\.){3}" + BYTE);
-
-    /** Digits and dots alone are a part of an address, which would never match. */
-    private static final Pattern NAME = Pattern.compile("(?![\\d.]*$)[\\w.-]+");
-
+    private static final Pattern NAME = Pattern.compile("(?:\\*?\\.)?([\\w-]+(?:\\.[\\w-]+)*)\\.?");
     private static final Pattern WITH_PORT = Pattern.compile("(\\[.*]|[^:/]+):(\\d{1,5})");
     private static final Pattern RANGE = Pattern.compile("([^/]+)(?:/(\\d{1,3}))?");
 
@@ -33,11 +27,12 @@ final class NoProxy {
         this.entries = List.of((THIS_MACHINE + "," + list).split("[,\\s]+", 0));
     }
 
-    /** Whether the host of a URL is this machine, or matches an entry. */
+    /** Whether the host of a URL is this machine, or matches or may match an entry. */
     boolean covers(String host, int port) {
-        String name = normalized(host);
+        String name = host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
         Server server = new Server(name, address(name), port);
-        return entries.stream().flatMap(entry -> parse(entry).stream()).anyMatch(entry -> entry.test(server));
+        return HostText.isAmbiguous(name)
+                || entries.stream().flatMap(entry -> parse(entry).stream()).anyMatch(entry -> entry.test(server));
     }
 
     /** The first entry that has none of the known forms. */
@@ -46,24 +41,27 @@ final class NoProxy {
     }
 
     private static Optional<Predicate<Server>> parse(String text) {
-        Matcher withPort = WITH_PORT.matcher(text);
-        if (withPort.matches()) {
-            int port = Integer.parseInt(withPort.group(2));
-            return parse(withPort.group(1)).map(host -> host.and(server -> server.port() == port));
+        String entry = text.toLowerCase(Locale.ROOT).replaceAll("^https?://|/$", "");
+        Matcher withPort = WITH_PORT.matcher(entry);
+        if (!withPort.matches()) {
+            return hosts(entry);
         }
-        String entry = normalized(text);
+        int port = Integer.parseInt(withPort.group(2));
+        return hosts(withPort.group(1))
+                .filter(host -> port >= 1 && port <= 65_535)
+                .map(host -> host.and(server -> server.port() == port));
+    }
+
+    private static Optional<Predicate<Server>> hosts(String entry) {
         if (entry.equals("*")) {
             return Optional.of(server -> true);
         }
-        if (NAME.matcher(entry).matches()) {
-            return Optional.of(
-                    server -> server.host().equals(entry) || server.host().endsWith("." + entry));
+        Matcher name = NAME.matcher(entry);
+        // What ends in a number is an address, or else a part of one, which would never match.
+        if (name.matches() && !HostText.endsInNumber(entry)) {
+            return Optional.of(server -> ("." + server.host()).endsWith("." + name.group(1)));
         }
         return range(entry);
-    }
-
-    private static String normalized(String host) {
-        return host.toLowerCase(Locale.ROOT).replaceAll("^\\*?\\.|\\.$|[\\[\\]]", "");
     }
 
     private static Optional<Predicate<Server>> range(String entry) {
@@ -82,20 +80,7 @@ final class NoProxy {
                 : Optional.of(server -> server.address().filter(isInRange).isPresent());
     }
 
-    /** The bytes of an IP address, without its zone; empty for any other text. */
-    // The suppressed check is about names with several addresses, and only literals are passed.
-    @SuppressWarnings("AddressSelection")
-    static Optional<byte[]> address(String text) {
-        boolean ipv6 = text.contains(":");
-        if (!ipv6 && !IPV4.matcher(text).matches()) {
-            return Optional.empty();
-        }
-        try {
-            // In brackets, a malformed address is refused and not looked up as a name.
-            return Optional.of(InetAddress.getByName(ipv6 ? "[" + text.replaceFirst("%.*", "") + "]" : text)
-                    .getAddress());
-        } catch (UnknownHostException e) {
-            return Optional.empty();
-        }
+    private static Optional<byte[]> address(String host) {
+        return HostText.address(host).map(InetAddress::getAddress);
     }
 }

@@ -51,6 +51,11 @@ final class ProxyVariable {
         if (exceptions.covers(url.getHost(), port)) {
             return Optional.empty();
         }
+        if (name.get().equals("HTTP_PROXY")
+                && !environment.getOrDefault("REQUEST_METHOD", "").isEmpty()) {
+            return Optional.of(new ProxyVariable(
+                    name.get(), Optional.empty(), "a request can set HTTP_PROXY in a CGI program, so use http_proxy"));
+        }
         // Such an entry may be meant for this server, whose token the proxy must then not see.
         return Optional.of(exceptions
                 .unusableEntry()
@@ -100,8 +105,7 @@ final class ProxyVariable {
 
     private static boolean isMalformedIpv6(String host) {
         return host.startsWith("[")
-                && (!host.contains(":")
-                        || NoProxy.address(host.substring(1, host.length() - 1)).isEmpty());
+                && (!host.contains(":") || HostText.address(host).isEmpty());
     }
 
     private static String basic(String user) {

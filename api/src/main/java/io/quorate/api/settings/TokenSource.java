@@ -1,5 +1,6 @@
 package io.quorate.api.settings;
 
+import io.quorate.api.text.SavedText;
 import io.quorate.crypto.keystore.PrivateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,11 +33,7 @@ public final class TokenSource implements Supplier<Optional<String>> {
      * @throws IllegalArgumentException if that line is not a token
      */
     public static String read(Path file) throws IOException {
-        String token = new String(PrivateFile.read(file, MAX_BYTES), StandardCharsets.US_ASCII)
-                .lines()
-                .findFirst()
-                .orElse("")
-                .strip();
+        String token = SavedText.firstLine(new String(PrivateFile.read(file, MAX_BYTES), StandardCharsets.US_ASCII));
         if (token.length() < MIN_CHARACTERS || !token.matches("[\\x21-\\x7e]+")) {
             throw new IllegalArgumentException("token file " + file + " has no token in its first line: "
                     + MIN_CHARACTERS + " or more printable characters, no spaces");

@@ -13,7 +13,6 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -22,69 +21,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** rpc-access.md, Outgoing proxy. */
+/** rpc-access.md, Outgoing proxy. The choice of the route is tested with the cases of all clients, in sdk/java. */
 class HttpRouteTest {
     private static HttpRoute route(String url, Map<String, String> environment) {
         return new HttpRoute(URI.create(url), environment);
     }
 
+    /** The URL of a webhook may have such a host, although that of a node may not. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            https | HTTPS_PROXY=http://a:1/ HTTP_PROXY=b:2 | the proxy a:1 (HTTPS_PROXY)
-            http  | HTTPS_PROXY=a:1 HTTP_PROXY=b:2         | the proxy b:2 (HTTP_PROXY)
-            http  | HTTPS_PROXY=a:1                        | none
-            https | HTTPS_PROXY=a:1 https_proxy=my_proxy   | the proxy my_proxy:1080 (https_proxy)
-            https | HTTPS_PROXY=a:1 https_proxy=           | the proxy a:1 (HTTPS_PROXY)
-            https | HTTPS_PROXY=http://me:p@ss@[::1]:1     | the proxy [::1]:1 (HTTPS_PROXY)
-            https | HTTPS_PROXY=a:1 NO_PROXY=* no_proxy=b  | the proxy a:1 (HTTPS_PROXY)
-            https | HTTPS_PROXY=a:1 no_proxy=*             | none
-            """)
-    void theSchemeChoosesTheVariable(String scheme, String variables, String expected) {
-        Map<String, String> environment = new HashMap<>();
-        for (String each : variables.split(" ", -1)) {
-            environment.put(each.split("=", 2)[0], each.split("=", 2)[1]);
-        }
-
-        assertThat(route(scheme + "://node.example.org", environment).proxy().orElse("none"))
-                .isEqualTo(expected);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            localhost             | ''                  | true
-            127.8.9.10            | ''                  | true
-            [::1]                 | ''                  | true
-            0.0.0.0               | ''                  | true
-            127.0.0.1.example.org | ''                  | false
-            node.example.org      | 'a, EXAMPLE.org'    | true
-            example.org.          | .example.org        | true
-            node.example.org      | *.example.org       | true
-            badexample.org        | example.org,,       | false
-            10.1.2.3              | 10.1.2.3            | true
-            10.1.2.3              | 1.2.3.10            | false
-            10.1.255.3            | 10.1.128.0/17       | true
-            10.1.127.3            | 10.1.128.0/17       | false
-            10.1.2.3              | ::/0                | false
-            10.1.2.3              | 0.0.0.0/0           | true
-            010.1.2.3             | 10.0.0.0/8          | true
-            10.1.2.3              | ::ffff:10.0.0.0/104 | true
-            [::ffff:10.1.2.3]     | 10.0.0.0/8          | true
-            10.1.2.3              | 10.1.2.3:9944       | true
-            10.1.2.3              | 10.1.2.3:80         | false
-            node.example.org      | example.org:9944    | true
-            [FD00:0::5]           | fd00::5             | true
-            [fd00::5]             | [fd00::5]:9944      | true
-            [fd00::5]             | [fd00::]/64         | true
-            [fd00::5]             | fd00::4/128         | false
-            [fe80::5%25lan7]      | fe80::/10           | true
-            10.1.2.3              | 192.168.*,10.1.2.3  | true
-            [fd00::5]             | fd00::/8            | true
-            [fe00::5]             | fd00::/8,host:80    | false
-            """)
-    void thisMachineAndTheHostsOfNoProxyAreReachedDirectly(String host, String list, boolean direct) {
+    @CsvSource({"010.1.2.3, 10.0.0.0/8", "[fe80::5%25lan7], fe80::/10"})
+    void anUnusualAddressInARangeOfNoProxyIsReachedDirectly(String host, String list) {
         HttpRoute route = route("https://" + host + ":9944", Map.of("HTTPS_PROXY", "a:1", "NO_PROXY", list));
 
-        assertThat(route.proxy().isEmpty()).isEqualTo(direct);
+        assertThat(route.proxy()).isEmpty();
     }
 
     @ParameterizedTest
@@ -123,7 +72,7 @@ class HttpRouteTest {
                 "10.*",
                 "fd00::/129",
                 "fd00:::1",
-                "http://10.1.2.3",
+                "ftp://10.1.2.3",
                 "a;10.1.2.3",
                 "10.1.2.3:"
             })

@@ -1,5 +1,6 @@
 package io.quorate.cli.options;
 
+import io.quorate.api.text.SavedText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.node.config.Chains;
@@ -23,7 +24,8 @@ public final class TrustedOption {
     private Optional<String> text = Optional.empty();
 
     public Optional<TrustedBlock> block() {
-        return text.map(given -> OperatorException.check("--trusted " + given + ": ", () -> TrustedBlock.parse(given)));
+        return text.map(given -> OperatorException.check(
+                "--trusted " + given + ": ", () -> TrustedBlock.parse(SavedText.trimmed(given))));
     }
 
     /** The verification of a node's receipts, if {@code --chain} was given. */

@@ -1,6 +1,7 @@
 package io.quorate.cli.profiles;
 
 import io.quorate.api.genesis.DevelopmentChains;
+import io.quorate.api.http.TrustedNetwork;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,6 +18,8 @@ public class ClientSetting implements Comparable<ClientSetting> {
         URLS("URL"),
         TOKEN("FILE"),
         AUTHORITY("FILE"),
+        /** On if any source says {@code true}. */
+        SWITCH(""),
         GENESIS("GENESIS|NAME"),
         /** A hash that a verdict relies on. A command that verifies says where a saved one came from. */
         PIN("PIN"),
@@ -37,6 +40,10 @@ public class ClientSetting implements Comparable<ClientSetting> {
             "rpc-token-file", Kind.TOKEN, "File with the bearer token, which is sent only to the profile's URLs.");
     static final ClientSetting RPC_CA_FILE = new ClientSetting(
             "rpc-ca-file", Kind.AUTHORITY, "PEM file of the certificate authorities to trust for the profile's URLs.");
+    static final ClientSetting TRUSTED_NETWORK = new ClientSetting(
+            TrustedNetwork.SETTING,
+            Kind.SWITCH,
+            "Send tokens to the profile's http:// URLs even outside loopback, unencrypted.");
     static final ClientSetting CHAIN =
             new ClientSetting("chain", Kind.GENESIS, "The genesis to sign for and to verify against.");
     static final ClientSetting INSTANCE = new ClientSetting("instance", Kind.INSTANCE, "The instance that you act as.");
@@ -45,7 +52,7 @@ public class ClientSetting implements Comparable<ClientSetting> {
 
     /** The settings of a program without applications. */
     public static final List<ClientSetting> OF_PLATFORM =
-            List.of(RPC, RPC_TOKEN_FILE, RPC_CA_FILE, CHAIN, INSTANCE, KEY_FILE);
+            List.of(RPC, RPC_TOKEN_FILE, RPC_CA_FILE, TRUSTED_NETWORK, CHAIN, INSTANCE, KEY_FILE);
 
     /** Keeps the variables apart from those of the node, which has a setting {@code chain} too. */
     static final String VARIABLE_PREFIX = "QUORATE_CLIENT_";
@@ -88,7 +95,11 @@ public class ClientSetting implements Comparable<ClientSetting> {
     OptionSpec specification() {
         OptionSpec.Builder option =
                 OptionSpec.builder(option()).paramLabel(kind.label).description(description);
-        return (kind == Kind.URLS ? option.type(String[].class).splitRegex(",") : option.type(String.class)).build();
+        return switch (kind) {
+            case URLS -> option.type(String[].class).splitRegex(",").build();
+            case SWITCH -> option.type(boolean.class).build();
+            default -> option.type(String.class).build();
+        };
     }
 
     String option() {
@@ -102,7 +113,7 @@ public class ClientSetting implements Comparable<ClientSetting> {
     /** Whether this value of the setting names a file. */
     boolean isPath(String value) {
         return switch (kind) {
-            case URLS, PIN, INSTANCE -> false;
+            case URLS, SWITCH, PIN, INSTANCE -> false;
             case GENESIS -> !DevelopmentChains.NAMES.contains(value);
             case TOKEN, AUTHORITY, KEY -> true;
         };

@@ -1,5 +1,6 @@
 package io.quorate.cli.profiles;
 
+import io.quorate.api.http.TrustedNetwork;
 import io.quorate.api.text.Nearest;
 import io.quorate.node.errors.OperatorException;
 import java.util.Collections;
@@ -32,6 +33,9 @@ record ClientSettings(Map<ClientSetting, String> values) {
         Map<ClientSetting, String> values = new TreeMap<>();
         for (ClientSetting setting : known) {
             String value = environment.getOrDefault(setting.variable(), "");
+            if (setting.equals(ClientSetting.TRUSTED_NETWORK)) {
+                value = TrustedNetwork.isDeclared(environment) ? "true" : "";
+            }
             if (!value.isEmpty()) {
                 values.put(setting, value);
             }

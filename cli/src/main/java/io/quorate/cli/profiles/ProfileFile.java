@@ -173,6 +173,8 @@ final class ProfileFile {
             profile.getValue().values().forEach((setting, value) -> {
                 if (setting.equals(ClientSetting.RPC)) {
                     profile.getValue().urls().forEach(section.putArray(setting.key())::add);
+                } else if (setting.kind() == ClientSetting.Kind.SWITCH) {
+                    section.put(setting.key(), Boolean.parseBoolean(value));
                 } else {
                     section.put(setting.key(), value);
                 }

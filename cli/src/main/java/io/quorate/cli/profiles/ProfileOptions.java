@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -46,6 +47,13 @@ final class ProfileOptions {
             changed = changed.with(
                     entry.getKey(), stored(entry.getKey(), entry.getKey().normalize(entry.getValue())));
         }
+        boolean changesAccess = given.has(ClientSetting.RPC) || given.has(ClientSetting.RPC_TOKEN_FILE);
+        if (changesAccess && changed.has(ClientSetting.RPC_TOKEN_FILE)) {
+            boolean isTrusted = changed.get(ClientSetting.TRUSTED_NETWORK)
+                    .filter(Boolean::parseBoolean)
+                    .isPresent();
+            changed.urls().forEach(url -> Credentials.checkForToken(url, Optional.of(isTrusted)));
+        }
         return changed;
     }
 
@@ -57,11 +65,11 @@ final class ProfileOptions {
                 given = given.with(setting, String.join(",", values));
             }
         }
-        Credentials credentials = Credentials.of(
+        var unused = Credentials.of(
                 given.get(ClientSetting.RPC_TOKEN_FILE).map(UserPath::of),
                 given.get(ClientSetting.RPC_CA_FILE).map(UserPath::of),
                 Map.of());
-        var unused = credentials.at(given.urls());
+        var unusedNodes = Credentials.DEFAULT.at(given.urls());
         given.get(ClientSetting.CHAIN).ifPresent(Chains::load);
         return given;
     }

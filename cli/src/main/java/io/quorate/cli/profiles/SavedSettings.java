@@ -5,6 +5,7 @@ import static io.quorate.cli.profiles.ClientSetting.KEY_FILE;
 import static io.quorate.cli.profiles.ClientSetting.RPC;
 import static io.quorate.cli.profiles.ClientSetting.RPC_CA_FILE;
 import static io.quorate.cli.profiles.ClientSetting.RPC_TOKEN_FILE;
+import static io.quorate.cli.profiles.ClientSetting.TRUSTED_NETWORK;
 
 import io.quorate.cli.rpc.Credentials;
 import io.quorate.cli.rpc.RpcClient;
@@ -157,7 +158,7 @@ public final class SavedSettings {
                 .toList();
     }
 
-    /** The profile without its token and authority, if they are not meant for this call. */
+    /** The profile without its token, its authority and its trust in the network, if they are not meant for this call. */
     private ClientSettings applicable(ChosenProfile profile) {
         ClientSettings settings = profile.settings();
         if (!terminal.environment().getOrDefault(Credentials.VARIABLE, "").isBlank()) {
@@ -170,7 +171,7 @@ public final class SavedSettings {
         if (settings.has(RPC_TOKEN_FILE) || settings.has(RPC_CA_FILE)) {
             remarks.add("the token and authority of " + profile.description() + " are used only for its own URLs");
         }
-        return settings.without(RPC_TOKEN_FILE, RPC_CA_FILE);
+        return settings.without(RPC_TOKEN_FILE, RPC_CA_FILE, TRUSTED_NETWORK);
     }
 
     private static List<String> normalized(List<String> urls) {

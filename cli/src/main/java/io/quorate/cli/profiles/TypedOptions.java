@@ -44,7 +44,9 @@ record TypedOptions(List<String> words, Optional<String> subcommand) {
     ClientSettings settings(List<ClientSetting> known) {
         ClientSettings settings = ClientSettings.NONE;
         for (ClientSetting setting : known) {
-            List<String> values = values(setting.option());
+            List<String> values = setting.kind() == ClientSetting.Kind.SWITCH && words.contains(setting.option())
+                    ? List.of("true")
+                    : values(setting.option());
             if (!values.isEmpty()) {
                 settings = settings.with(setting, String.join(",", values));
             }

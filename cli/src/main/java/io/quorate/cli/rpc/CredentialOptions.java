@@ -1,5 +1,6 @@
 package io.quorate.cli.rpc;
 
+import io.quorate.api.http.TrustedNetwork;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -20,7 +21,13 @@ public final class CredentialOptions {
     @Option(names = "--rpc-ca-file", paramLabel = "FILE", description = CA_FILE)
     private Optional<Path> caFile = Optional.empty();
 
+    @Option(
+            names = "--" + TrustedNetwork.SETTING,
+            description = "Send the token even to http:// URLs outside loopback, unencrypted. The variable "
+                    + TrustedNetwork.VARIABLE + "=true does the same.")
+    private boolean trustedNetwork;
+
     public Credentials credentials() {
-        return Credentials.of(tokenFile, caFile, System.getenv());
+        return Credentials.of(tokenFile, caFile, System.getenv()).withOption(trustedNetwork);
     }
 }

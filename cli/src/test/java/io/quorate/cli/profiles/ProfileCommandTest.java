@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
 import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.config.TokenFile;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,22 @@ class ProfileCommandTest extends CommandsWithProfiles {
             assertThat(error("kv list lunch --rpc " + url.replaceFirst("/?$", "/other")))
                     .contains("the token and authority of profile \"work\" in FILE are used only for its own URLs");
         }
+    }
+
+    @Test
+    void aTokenIsSavedForAnUnencryptedUrlOnlyOnATrustedNetwork() throws Exception {
+        TokenFile.create(directory.resolve("token"), "0123456789abcdef");
+        output("profile set lan --rpc https://a,http://b");
+        assertThat(error("profile set lan --rpc-token-file DIR/token"))
+                .contains("unencrypted to http://b", "https://", "--trusted-network");
+
+        output("profile set lan --trusted-network");
+        output("profile set lan --rpc-token-file DIR/token");
+        assertThat(file()).content().contains("trusted-network = true");
+        assertThat(output("profile set lan --unset trusted-network")).doesNotContain("trusted-network");
+
+        write("[profiles.lan]\ntrusted-network = \"yes\"");
+        assertThat(error("profile list")).contains("trusted-network must be true or false");
     }
 
     @Test

@@ -51,6 +51,9 @@ class SavedSettingsTest {
                 [profiles.keyless]
                 rpc-token-file = "/token"
                 chain = "dev"
+                [profiles.lan]
+                rpc = "http://d"
+                trusted-network = true
                 [profiles.other]
                 rpc = "https://c"
                 """);
@@ -125,6 +128,16 @@ class SavedSettingsTest {
     @Test
     void oneOfTheProfilesUrlsGetsItsToken() {
         assertThat(options("--rpc", "https://b/")).containsKeys("--rpc-token-file", "--rpc-ca-file");
+    }
+
+    @Test
+    void aProfileTrustsTheNetworkOnlyForItsOwnUrlsAndTheVariableForAll() {
+        assertThat(options("--profile", "lan")).containsEntry("--trusted-network", "true");
+        assertThat(options("--profile", "lan", "--rpc", "http://e")).doesNotContainKey("--trusted-network");
+        environment.put("QUORATE_CLIENT_TRUSTED_NETWORK", "1");
+        assertThat(options()).doesNotContainKey("--trusted-network");
+        environment.put("QUORATE_CLIENT_TRUSTED_NETWORK", "True\r");
+        assertThat(options()).containsEntry("--trusted-network", "true");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.quorate.crypto.file;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -34,6 +35,14 @@ public final class TextFile {
     public static byte[] content(byte[] bytes, String name) throws FileSystemException {
         if (isUtf16(bytes)) {
             throw new FileSystemException(name, null, "it is encoded in UTF-16: save it as UTF-8");
+        }
+        return toUtf8(bytes);
+    }
+
+    /** Returns a text without its byte order mark, and in UTF-8 even if that mark was the one of UTF-16. */
+    public static byte[] toUtf8(byte[] bytes) {
+        if (isUtf16(bytes)) {
+            return new String(bytes, StandardCharsets.UTF_16).getBytes(StandardCharsets.UTF_8);
         }
         return startsWith(bytes, UTF_8_MARK) ? Arrays.copyOfRange(bytes, UTF_8_MARK.length, bytes.length) : bytes;
     }

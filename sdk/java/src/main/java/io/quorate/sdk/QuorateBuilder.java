@@ -3,9 +3,11 @@ package io.quorate.sdk;
 import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.api.genesis.GenesisException;
 import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.api.http.TrustedNetwork;
 import io.quorate.api.settings.TokenSource;
 import io.quorate.api.text.Nearest;
 import io.quorate.api.text.Quoted;
+import io.quorate.api.text.SavedText;
 import io.quorate.client.Authorities;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
@@ -44,6 +46,7 @@ public final class QuorateBuilder {
     private Optional<Genesis> genesis = Optional.empty();
     private Optional<Supplier<Optional<String>>> token = Optional.empty();
     private Optional<Authorities> authorities = Optional.empty();
+    private Optional<Boolean> trustedNetwork = Optional.empty();
     private Optional<Supplier<Signer>> key = Optional.empty();
     private Optional<char[]> passphrase = Optional.empty();
     private Optional<Profile> profile = Optional.empty();
@@ -70,7 +73,7 @@ public final class QuorateBuilder {
 
     private static List<URI> parse(Collection<String> nodes) {
         return nodes.stream()
-                .map(url -> new RpcConnection.Node(url.strip(), Optional.empty()).url())
+                .map(url -> new RpcConnection.Node(url, Optional.empty()).url())
                 .toList();
     }
 
@@ -108,7 +111,7 @@ public final class QuorateBuilder {
 
     /** Sets the token that gives access to the nodes. Without a {@linkplain #key key}, the nodes sign the writes that it allows. */
     public QuorateBuilder token(String secret) {
-        String stripped = secret.strip();
+        String stripped = SavedText.firstLine(secret);
         if (!stripped.matches("[!-~]+")) {
             throw new IllegalArgumentException("the token is empty, or has spaces or unprintable characters");
         }
@@ -127,6 +130,15 @@ public final class QuorateBuilder {
             throw new IllegalArgumentException("tokenFile takes the path of a file: pass the token itself to token");
         }
         return new TokenSource(file, Optional.of(SettingFiles.read("the token file", file, TokenSource::read)));
+    }
+
+    /**
+     * Allows the token for {@code http} URLs outside loopback, where it is sent unencrypted. So does the environment variable {@code
+     * QUORATE_CLIENT_TRUSTED_NETWORK=true}. Otherwise {@link #build} refuses such a URL.
+     */
+    public QuorateBuilder trustedNetwork(boolean isTrusted) {
+        trustedNetwork = Optional.of(isTrusted);
+        return this;
     }
 
     /** Trusts only the certificate authorities in this PEM file for {@code https} URLs, in place of those of the Java runtime. */
@@ -190,7 +202,7 @@ public final class QuorateBuilder {
 
     /** Makes proofs begin at a block that you know from another source, given as {@code HEIGHT:ID}, and not at the genesis. */
     public QuorateBuilder trustedBlock(String block) {
-        trusted = Optional.of(TrustedBlock.parse(block));
+        trusted = Optional.of(TrustedBlock.parse(SavedText.trimmed(block)));
         return this;
     }
 
@@ -281,8 +293,12 @@ public final class QuorateBuilder {
                 .orElse(Optional::empty);
         Optional<Authorities> trust = authorities.or(
                 () -> meant.flatMap(known -> known.file("rpc-ca-file")).map(QuorateBuilder::readAuthorities));
+        boolean isTrusted = trustedNetwork
+                .or(() -> meant.flatMap(known -> known.get(TrustedNetwork.SETTING))
+                        .map(Boolean::parseBoolean))
+                .orElse(false);
         return all.stream()
-                .map(url -> new RpcConnection.Node(url, secret, trust))
+                .map(url -> new RpcConnection.Node(url, secret, trust, isTrusted))
                 .toList();
     }
 

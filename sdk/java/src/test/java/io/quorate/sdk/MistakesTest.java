@@ -147,6 +147,20 @@ class MistakesTest {
     }
 
     @Test
+    void aProfileDeclaresTheNetworkTrustedOnlyForItsNodes(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("client.toml"), """
+                [profiles.lan]
+                rpc = ["http://node.example"]
+                trusted-network = true
+                chain = "dev"
+                """);
+        QuorateBuilder builder = patient().profile(file, "lan").token(TOKEN);
+
+        builder.build().close();
+        refused(Map.of("unencrypted to http://other.example", builder.urls("http://other.example")::build));
+    }
+
+    @Test
     void theTokenOfAProfileGoesOnlyToItsNodes(@TempDir Path directory) throws IOException {
         try (ScriptedNode own = new ScriptedNode(404, "no");
                 ScriptedNode other = new ScriptedNode(404, "no")) {

@@ -1,11 +1,13 @@
 package io.quorate.apps.log.client;
 
+import io.quorate.api.text.SavedText;
 import io.quorate.apps.log.client.LogAnswers.EntryPage;
 import io.quorate.client.BehindPositionException;
 import io.quorate.client.HistoryChangedException;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.types.ChainId;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,7 +41,7 @@ public record LogPosition(Optional<ChainId> chain, long index, Optional<Hash> ha
      * @throws IllegalArgumentException if the text is malformed
      */
     public static LogPosition parse(String text) {
-        Matcher parts = TEXT.matcher(text);
+        Matcher parts = TEXT.matcher(SavedText.trimmed(text).toLowerCase(Locale.ROOT));
         if (!parts.matches() || (parts.group(1) != null && parts.group(3) == null)) {
             throw new IllegalArgumentException("expected a position, CHAIN:INDEX:HASH or INDEX:HASH");
         }

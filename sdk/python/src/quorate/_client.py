@@ -1,19 +1,23 @@
 """The client, which ties the nodes to a verifier."""
 
+import codecs
 import json
 import os
 import ssl
 from collections.abc import Iterable, Mapping
+from pathlib import Path
 from typing import Any, Self
 
 from quorate import _arguments
 from quorate._endpoint import Endpoint, Node
 from quorate._failover import Nodes
 from quorate._genesis import Genesis
+from quorate._hosts import require_safe_for_token
 from quorate._log import Log
 from quorate._prover import Prover
 from quorate._retries import SAFE_METHODS, SIGNED_METHODS
 from quorate._store import Store
+from quorate._text import trimmed
 from quorate._verifier import Verifier
 from quorate._write import Write
 
@@ -46,11 +50,14 @@ class Client:
         token: str | None = None,
         token_file: str | os.PathLike[str] | None = None,
         ca_file: str | os.PathLike[str] | None = None,
+        trusted_network: bool = False,
         trusted_block: str | None = None,
         timeout: float = 30,
         max_age: float = 300,
     ) -> None:
-        """Creates a client, and sends nothing yet. Raises the errors of `Verifier`, and `ValueError` for a bad proxy.
+        """Creates a client, and sends nothing yet.
+
+        Raises the errors of `Verifier`, and `ValueError` for a bad proxy or a token that would be sent unencrypted.
 
         Args:
             genesis: the genesis, or the path of its file.
@@ -58,6 +65,8 @@ class Client:
             token: the token for the nodes that are given as URLs. A `Node` has only its own.
             token_file: in place of `token`, a file that is read again for each request.
             ca_file: the certificates, in PEM, of the authorities to trust in place of the system's.
+            trusted_network: allows tokens for `http://` URLs outside loopback, as does the environment variable
+                `QUORATE_CLIENT_TRUSTED_NETWORK=true`.
             trusted_block: a block that is known to be final, as `HEIGHT:ID`. Proofs then begin there.
             timeout: the default timeout of a call, in seconds.
             max_age: how old a proven block may be, in seconds. It must cover the block interval and the clock's error.
@@ -66,12 +75,16 @@ class Client:
         if not given:
             raise ValueError("give the URL of at least one node")
         listed = [node if isinstance(node, Node) else Node(node, token=token, token_file=token_file) for node in given]
+        _arguments.of_type("trusted_network", trusted_network, bool)
+        for node in listed:
+            if node.token is not None or node.token_file is not None:
+                require_safe_for_token(node.url, trusted_network)
         _arguments.seconds("timeout", timeout)
         _arguments.seconds("max_age", max_age)
         verifier = Verifier(genesis, trusted_block)
         tls = _tls(ca_file, listed)
         self._nodes = Nodes([Endpoint(node, verifier.genesis.chain_id, tls) for node in listed], timeout)
-        self._prover = Prover(self._nodes, verifier, trusted_block, max_age)
+        self._prover = Prover(self._nodes, verifier, trusted_block and trimmed(trusted_block), max_age)
         self.store = Store(self._prover)
         """The key-value store."""
 
@@ -116,8 +129,14 @@ def _tls(ca_file: str | os.PathLike[str] | None, nodes: list[Node]) -> ssl.SSLCo
         try:
             return ssl.create_default_context(cafile=_arguments.path("ca_file", ca_file))
         except OSError as error:
-            error.strerror = f"cannot read certificates in PEM from the ca_file {os.fspath(ca_file)}: {error.strerror}"
+            is_utf16 = isinstance(error, ssl.SSLError) and os.path.isfile(ca_file) and _is_utf16(Path(ca_file))
+            reason = "it is encoded in UTF-16: save it as UTF-8" if is_utf16 else error.strerror
+            error.strerror = f"cannot read certificates in PEM from the ca_file {os.fspath(ca_file)}: {reason}"
             raise
     # Loading the system's authorities is slow. A context without any refuses every certificate.
     needs_tls = any(node.url.lower().startswith("https:") for node in nodes)
     return ssl.create_default_context() if needs_tls else ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+
+
+def _is_utf16(file: Path) -> bool:
+    return file.read_bytes().startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))

@@ -19,13 +19,14 @@ from quorate._answers import find, optional, require_chain, required
 from quorate._connections import Connections
 from quorate._errors import AccessError, ProtocolError, QuorateError, RpcError, TermsChangedError, ValueMismatchError
 from quorate._form import MAX_RECEIPT_BYTES
+from quorate._hosts import is_ambiguous
 from quorate._process import PerProcess
 from quorate._proxy import proxy_for
+from quorate._text import token_in, trimmed
 
 MAX_RESPONSE_BYTES = 2 * MAX_RECEIPT_BYTES + 65_536  # the longest receipt, in hex
 # Parsing takes up to 200 bytes for each value, however short its text is.
 _MAX_VALUES = 500_000
-_TOKEN = re.compile(r"[!-~]{1,4096}")
 _HEADERS = {"Content-Type": "application/json", "Accept-Encoding": "identity"}
 _TYPED_ERRORS = {"VALUE_MISMATCH": ValueMismatchError, "TERMS_CHANGED": TermsChangedError}
 _BEFORE_SENDING = (httpx.ConnectError, httpx.ConnectTimeout, httpx.ProxyError)
@@ -48,23 +49,26 @@ class Node:
     token_file: str | os.PathLike[str] | None = None
 
     def __post_init__(self) -> None:
+        object.__setattr__(self, "url", trimmed(_arguments.of_type("a node's URL", self.url, str)))
         try:
-            url = httpx.URL(_arguments.of_type("a node's URL", self.url, str))
-            has_address = bool(url.host) and (url.port is None or 1 <= url.port <= 65_535)
+            url = httpx.URL(self.url)
+            has_address = (
+                bool(url.host) and not is_ambiguous(url.host) and (url.port is None or 1 <= url.port <= 65_535)
+            )
         except httpx.InvalidURL, UnicodeError:
             url, has_address = httpx.URL(), False
         # The message omits the URL, which may contain a secret.
         if url.scheme not in ("http", "https") or not has_address or url.userinfo or re.search(r"[?#\s]", self.url):
             raise ValueError(
-                "a node's URL must be like http://HOST:PORT or https://HOST:PORT, with a port from 1 to 65535, "
-                "and without a user name, password or query"
+                "a node's URL must be like http://HOST:PORT or https://HOST:PORT, with a name or a full IP address, "
+                "a port from 1 to 65535, and without a user name, password or query"
             )
         if self.token_file is not None:
             _arguments.path("token_file", self.token_file)
         if self.token is not None and self.token_file is not None:
             raise ValueError("give either token or token_file, not both")
-        if self.token is not None and not _TOKEN.fullmatch(_arguments.of_type("token", self.token, str)):
-            raise ValueError("a token must be printable ASCII without spaces or a line break")
+        if self.token is not None:
+            object.__setattr__(self, "token", token_in(_arguments.of_type("token", self.token, str)))
 
 
 class NoAnswerError(QuorateError):
@@ -136,12 +140,11 @@ class Endpoint:
             return self._node.token
         try:
             with open(path, "rb") as file:
-                token = file.readline(8192).strip().decode("latin-1")
+                return token_in(file.read(8192).decode(errors="replace"))
         except OSError as cause:
             raise AccessError(f"cannot read the token file of {self.url}: {cause.strerror}; check its path") from None
-        if not _TOKEN.fullmatch(token):
-            raise AccessError(f"{os.fspath(path)} holds no token: create one with quorate token create")
-        return token
+        except ValueError as cause:
+            raise AccessError(f"{os.fspath(path)} holds no token from quorate token create: {cause}") from None
 
     def _exchange(self, request: bytes, token: str | None, end: float, lean: bool) -> _Outcome:
         """Uses a thread, because the timeouts of httpx bound neither a name's resolution nor a trickling response."""

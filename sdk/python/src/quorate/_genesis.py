@@ -14,6 +14,7 @@ from google.protobuf.message import DecodeError
 from quorate import _arguments
 from quorate._encoding import sha256
 from quorate._settings import canonical_settings
+from quorate._text import trimmed
 
 _MAX_BYTES = 8 << 20
 _UNIT_MILLIS = {"ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000}
@@ -47,7 +48,8 @@ class Genesis:
         try:
             if len(content) > _MAX_BYTES:
                 raise ValueError("it has more than 8 MiB")
-            file = _FILE(json.loads(content, object_pairs_hook=_without_repetitions))
+            document = trimmed(content) if isinstance(content, str) else content
+            file = _FILE(json.loads(document, object_pairs_hook=_without_repetitions))
         except (ValueError, RecursionError) as cause:
             raise ValueError(f"invalid genesis file: {cause}") from cause
         default_budget = {"bytes": 10**15 if file["development"] else 2**30, "period": "86400000ms"}

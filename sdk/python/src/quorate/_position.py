@@ -4,8 +4,9 @@ import re
 from dataclasses import dataclass
 
 from quorate import _arguments
+from quorate._text import trimmed
 
-_TEXT = re.compile(r"(?:([0-9a-fA-F]{64}):(?=.*:))?([0-9]{1,19})(?::([0-9a-fA-F]{64}))?")
+_TEXT = re.compile(r"(?:([0-9a-fA-F]{64}):(?=.*:))?([0-9]{1,18})(?::([0-9a-fA-F]{64}))?")
 
 
 @dataclass(frozen=True)
@@ -31,7 +32,7 @@ class Position:
     @classmethod
     def parse(cls, text: str) -> Position:
         """Reads `CHAIN:INDEX:HASH`, `INDEX:HASH` or `INDEX`, and raises `ValueError` for any other text."""
-        match = _TEXT.fullmatch(_arguments.of_type("a position's text", text, str))
+        match = _TEXT.fullmatch(trimmed(_arguments.of_type("a position's text", text, str)))
         if not match:
             raise ValueError(f"{text!r} is not a position: write CHAIN:INDEX:HASH, INDEX:HASH or INDEX")
         return cls(int(match[2]), match[3], match[1])

@@ -15,6 +15,7 @@ from quorate._finality import Finality
 from quorate._form import read_receipt
 from quorate._genesis import Genesis
 from quorate._state import DECISION_TABLES, prove_entries, prove_entry
+from quorate._text import trimmed
 from quorate._transactions import prove_execution, prove_unexecuted
 
 
@@ -33,7 +34,7 @@ class Verifier:
         """
         self.genesis = genesis if isinstance(genesis, Genesis) else Genesis.load(genesis)
         if trusted_block is not None:
-            _arguments.of_type("trusted_block", trusted_block, str)
+            trusted_block = trimmed(_arguments.of_type("trusted_block", trusted_block, str))
         self._finality = Finality(self.genesis, trusted_block)
 
     def verify(self, receipt: bytes) -> Claim:

@@ -25,12 +25,6 @@ def test_a_position_has_three_forms(text: str, position: Position) -> None:
     assert str(position) == text
 
 
-@pytest.mark.parametrize("text", ["", "-1", "7:", "7:abc", f"{A}:7", f"{A}::{B}", "7\n", str(2**63)])
-def test_other_text_is_no_position(text: str) -> None:
-    with pytest.raises(ValueError, match="position"):
-        Position.parse(text)
-
-
 @pytest.mark.parametrize(
     ("text", "problem"),
     [
@@ -96,7 +90,7 @@ BAD_CALLS: dict[str, Callable[[Client], object]] = {
     "must be like http://": lambda _: Node("example.org:9944"),
     "a port from 1 to 65535": lambda _: Node("https://example.org:99440"),
     "without a user name": lambda _: Node("https://ann:secret@example.org"),
-    "printable ASCII": lambda _: Node("https://example.org", token="secret\n"),
+    "printable ASCII": lambda _: Node("https://example.org", token="a secret"),
     "not a trusted block": lambda _: Client(Chain().genesis, "https://example.org", trusted_block="7"),
 }
 

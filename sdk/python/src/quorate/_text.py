@@ -1,0 +1,19 @@
+"""Text that a person or a program has saved in a file (client.md, Files and saved values)."""
+
+import re
+
+_TOKEN = re.compile(r"([!-~]{1,4096})[ \t]*(?:[\r\n]|\Z)")
+
+
+def trimmed(text: str) -> str:
+    """Without a byte order mark, and without the white space around it."""
+    return text.removeprefix("\ufeff").strip()
+
+
+def token_in(text: str) -> str:
+    """The first line that is not blank. Raises `ValueError` without repeating the text."""
+    if token := _TOKEN.match(trimmed(text)):
+        return token[1]
+    if "\0" in text:
+        raise ValueError("the token is encoded in UTF-16: save it as UTF-8")
+    raise ValueError("a token must be one word of printable ASCII")

@@ -19,7 +19,7 @@ var blockPattern = regexp.MustCompile(`^([1-9][0-9]{0,17}):([0-9a-fA-F]{64})$`)
 
 // ParseBlock reads HEIGHT:ID, as "quorate status" prints it in the line "trusted". It fails with [ErrInvalid].
 func ParseBlock(text string) (Block, error) {
-	parts := blockPattern.FindStringSubmatch(text)
+	parts := blockPattern.FindStringSubmatch(trimmed(text))
 	if parts == nil {
 		return Block{}, invalid("write a block as HEIGHT:ID, with a height from 1 and an id of 64 hex digits")
 	}

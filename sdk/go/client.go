@@ -22,6 +22,10 @@ type Config struct {
 	Timeout time.Duration // of a call with all its attempts, unless its context has a deadline; 15 seconds by default
 	TLS     *tls.Config   // set RootCAs for a private certificate authority
 	Logger  *slog.Logger  // for notices about failover and waiting; [slog.Default] by default
+
+	// TrustedNetwork allows tokens for http:// URLs outside loopback, where they are sent unencrypted. So does the
+	// environment variable QUORATE_CLIENT_TRUSTED_NETWORK=true.
+	TrustedNetwork bool
 }
 
 // A Client reads and writes at the nodes of one chain, and verifies their answers. It is safe for concurrent use.
@@ -64,7 +68,7 @@ func NewClient(config Config) (*Client, error) {
 	}
 	var answered atomic.Bool
 	for _, given := range config.Nodes {
-		n, err := newNode(given, config.TLS, verifier.genesis.chain, &answered)
+		n, err := newNode(given, config, verifier.genesis.chain, &answered)
 		if err != nil {
 			return nil, err
 		}

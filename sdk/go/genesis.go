@@ -10,6 +10,9 @@ import (
 	"strings"
 	"time"
 
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+
 	"quorate.io/sdk/go/internal/pb/wirepb"
 )
 
@@ -124,6 +127,10 @@ func (d *duration) UnmarshalText(text []byte) error {
 
 // decodeGenesis returns canonical values. Every default is part of chain ids, so none may ever change.
 func decodeGenesis(content []byte) (*genesisFile, error) {
+	content, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), content)
+	if err != nil {
+		return nil, err
+	}
 	file := &genesisFile{MaxBlockOperations: 10_000}
 	file.Staking.EquivocationPenalty, file.Staking.InvalidProposalPenalty = 500, 100
 	file.Staking.Reputation, file.Staking.Age = true, true

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"crypto/rand"
-	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -32,14 +31,17 @@ func (n Node) String() string { return n.URL }
 func (n Node) check() (*url.URL, error) {
 	parsed, err := url.Parse(n.URL)
 	switch {
-	case err != nil || (parsed.Scheme != "http" && parsed.Scheme != "https") || !hasAddress(parsed) || parsed.User != nil:
+	case err != nil || (parsed.Scheme != "http" && parsed.Scheme != "https") || !hasAddress(parsed) ||
+		isAmbiguous(parsed.Hostname()) || parsed.User != nil:
 		// The message omits the URL, which may contain a secret.
-		return nil, invalid("write a node's URL as http://HOST:PORT or https://HOST:PORT, with a port from 1 to 65535, " +
-			"and without a user or password")
+		return nil, invalid("write a node's URL as http://HOST:PORT or https://HOST:PORT, with a name or a full IP address, " +
+			"a port from 1 to 65535, and without a user or password")
 	case n.Token != "" && n.TokenFile != "":
 		return nil, invalid("give either Token or TokenFile for %s", n)
-	case n.Token != "" && !isToken(n.Token):
-		return nil, invalid("the token for %s must be one word of printable ASCII", n)
+	case n.Token != "":
+		if _, err := n.token(); err != nil {
+			return nil, invalid("the token for %s cannot be used: %v", n, err)
+		}
 	}
 	return parsed, nil
 }
@@ -49,19 +51,21 @@ func hasAddress(u *url.URL) bool {
 	return u.Hostname() != "" && (u.Port() == "" || within(port, 1, 65_535))
 }
 
-func isToken(text string) bool {
-	return text != "" && !strings.ContainsFunc(text, func(r rune) bool { return r <= ' ' || r > '~' })
-}
-
 func (n Node) token() (string, error) {
-	if n.TokenFile == "" {
-		return n.Token, nil
+	if n.Token != "" {
+		return tokenIn(n.Token)
+	} else if n.TokenFile == "" {
+		return "", nil
 	}
 	content, err := os.ReadFile(n.TokenFile)
-	if token := strings.TrimSpace(string(content)); err != nil || isToken(token) {
-		return token, err
+	if err != nil {
+		return "", err
 	}
-	return "", fmt.Errorf("the token file %s must contain one word of printable ASCII", n.TokenFile)
+	token, err := tokenIn(string(content))
+	if err != nil {
+		return "", fmt.Errorf("the token file %s cannot be used: %w", n.TokenFile, err)
+	}
+	return token, nil
 }
 
 // A node is a Node that a client calls.
@@ -74,8 +78,12 @@ type node struct {
 	member   atomic.Pointer[string]
 }
 
-func newNode(given Node, config *tls.Config, chain Hash, answered *atomic.Bool) (*node, error) {
+func newNode(given Node, config Config, chain Hash, answered *atomic.Bool) (*node, error) {
+	given.URL = trimmed(given.URL)
 	target, err := given.check()
+	if err == nil && (given.Token != "" || given.TokenFile != "") {
+		err = checkSafeForToken(target, config.TrustedNetwork)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -83,7 +91,7 @@ func newNode(given Node, config *tls.Config, chain Hash, answered *atomic.Bool) 
 	if err != nil {
 		return nil, err
 	}
-	n := &node{Node: given, http: newConnections(proxy, config), chain: chain, answered: answered}
+	n := &node{Node: given, http: newConnections(proxy, config.TLS), chain: chain, answered: answered}
 	if proxy != nil {
 		n.route = " through the proxy " + proxy.Host
 	}

@@ -53,7 +53,7 @@ func TestATokenIsNeverShown(t *testing.T) {
 	for _, shown := range []any{
 		config,
 		as[*RPCError](t, errorOf(readAll(t, connect(t, config)))),
-		errorOf(Node{URL: "http://node", Token: "s3cret\n"}.check()).Error(),
+		errorOf(Node{URL: "http://node", Token: "a s3cret"}.check()).Error(),
 		errorOf(Node{URL: "http://user:s3cret@node"}.check()).Error(),
 	} {
 		equal(t, strings.Contains(fmt.Sprintf("%+v", shown), "s3cret"), false)

@@ -3,6 +3,7 @@ package quorate
 import (
 	"regexp"
 	"strconv"
+	"strings"
 )
 
 // maxIndex is the greatest index that the text of a position can have.
@@ -20,9 +21,9 @@ var positionPattern = regexp.MustCompile(`^(?:([0-9a-f]{64}):)?([0-9]{1,18})(?::
 
 // ParsePosition reads CHAIN:INDEX:HASH, INDEX:HASH or INDEX. It fails with [ErrInvalid].
 func ParsePosition(text string) (Position, error) {
-	parts := positionPattern.FindStringSubmatch(text)
+	parts := positionPattern.FindStringSubmatch(strings.ToLower(trimmed(text)))
 	if parts == nil || (parts[1] != "" && parts[3] == "") {
-		return Position{}, invalid("write a position as CHAIN:INDEX:HASH, INDEX:HASH or INDEX, with lower-case hex")
+		return Position{}, invalid("write a position as CHAIN:INDEX:HASH, INDEX:HASH or INDEX, with 64 hex digits in an id or hash")
 	}
 	var p Position
 	p.Index, _ = strconv.ParseInt(parts[2], 10, 64)

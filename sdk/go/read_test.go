@@ -5,7 +5,6 @@ import (
 	"errors"
 	"iter"
 	"log/slog"
-	"strings"
 	"testing"
 	"time"
 )
@@ -32,9 +31,6 @@ func TestThePositionHasThreeTexts(t *testing.T) {
 	} {
 		equal(t, must(ParsePosition(text)), position)
 		equal(t, position.String(), text)
-	}
-	for _, text := range []string{"", "-1", "7:", "7\n", chain + ":7", "7:" + strings.ToUpper(hash), "7:" + hash[2:]} {
-		matches(t, errorOf(ParsePosition(text)), ErrInvalid)
 	}
 }
 

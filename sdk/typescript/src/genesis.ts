@@ -1,7 +1,7 @@
 // encodings.md, Genesis. The shapes list their members in canonical order, and yield canonical values.
 // Every default is part of chain ids, so none may ever change.
 import { requireBigInt, requireBytes, requireId, requireType } from "./arguments.js";
-import { fromHex, hash, MIB, toHex, type Content } from "./bytes.js";
+import { bytesOf, fromHex, hash, MIB, toHex, type Content } from "./bytes.js";
 import type { Validator } from "./consensus.js";
 import { FormatError, messageOf, wellFormed } from "./errors.js";
 import { parseJson, stringifyJson } from "./json.js";
@@ -108,6 +108,16 @@ function canonicalBudget(development: boolean, given: { bytes: bigint; period: s
   return given?.bytes === 10n ** 15n && given.period === period ? undefined : given;
 }
 
+/** The Encoding Standard lets a byte order mark choose the encoding, but `TextDecoder` leaves that step to its caller. */
+function decoded(content: Content): string {
+  if (typeof content === "string") {
+    wellFormed(!content.includes("\0"), "it is encoded in UTF-16, and was read as UTF-8: pass its bytes");
+    return content.trim();
+  }
+  const encoding = { fffe: "utf-16le", feff: "utf-16be" }[toHex(bytesOf(content).subarray(0, 2))];
+  return new TextDecoder(encoding, { fatal: true }).decode(content);
+}
+
 /**
  * Reads the content of a genesis file. All verification rests on it, so never take it from the node that you check.
  * @throws {@link FormatError}
@@ -116,7 +126,7 @@ export function parseGenesis(content: Content): Genesis {
   const isPath = typeof content === "string" && /^[^{]*\.json$/.test(content);
   wellFormed(!isPath, "this is the name of a file: pass its content, such as readFileSync gives");
   try {
-    const file = genesisFile(parseJson(content, 8 * MIB), "genesis");
+    const file = genesisFile(parseJson(decoded(content), 8 * MIB), "genesis");
     const canonical = { ...file, storageBudget: canonicalBudget(file.development, file.storageBudget) };
     return {
       name: file.name,

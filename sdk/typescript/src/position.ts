@@ -12,10 +12,12 @@ export interface LogPosition {
   hash?: Uint8Array;
 }
 
+const TEXT = /^(?:([0-9a-f]{64}):(?=.*:))?([0-9]{1,18})(?::([0-9a-f]{64}))?$/;
+
 export function parsePosition(text: string): LogPosition {
   requireText("the position", text);
-  const [, chainId, index, hash] = /^(?:([0-9a-f]{64}):)?([0-9]{1,18})(?::([0-9a-f]{64}))?$/.exec(text) ?? [];
-  wellFormed(index, "write a position as CHAIN:INDEX:HASH, INDEX:HASH or INDEX, with 64 hex digits in lower case");
+  const [, chainId, index, hash] = TEXT.exec(text.trim().toLowerCase()) ?? [];
+  wellFormed(index, "write a position as CHAIN:INDEX:HASH, INDEX:HASH or INDEX, with 64 hex digits in an id or hash");
   return { chainId, index: BigInt(index), hash: hash === undefined ? undefined : fromHex(hash) };
 }
 

@@ -24,7 +24,7 @@ interface Trusted {
 
 /** Reads a pin that is written as `HEIGHT:ID`. */
 export function parsePin(text: string): Pin {
-  const [, height, id] = /^([1-9][0-9]{0,17}):([0-9a-fA-F]{64})$/.exec(text) ?? [];
+  const [, height, id] = /^([1-9][0-9]{0,17}):([0-9a-fA-F]{64})$/.exec(String(text).trim()) ?? [];
   wellFormed(height && id, "write a pin as HEIGHT:ID, with the block's id in 64 hex digits");
   return { height: BigInt(height), id: id.toLowerCase() };
 }

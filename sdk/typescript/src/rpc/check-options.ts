@@ -60,6 +60,7 @@ const CHECKS: Record<string, Check> = {
   // A longer timer would fire at once.
   timeoutMillis: within(1, 2_000_000_000),
   token: requireText,
+  trustedNetwork: ofType("boolean"),
   verify: (name, verify: object | false) => verify === false || checkOptions(verify, name),
   waitMillis: (name, millis) => requireInteger(name, millis, 0, 60_000),
 };

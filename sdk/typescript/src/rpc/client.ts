@@ -68,8 +68,8 @@ export class Client {
 
   constructor(nodes: NodeAddress | readonly NodeAddress[], options: ClientOptions = {}) {
     checkOptions(options);
-    const { token, timeoutMillis = 30_000, genesis } = options;
-    this.#nodes = new Nodes([nodes].flat(), token, timeoutMillis, genesis);
+    const { token, timeoutMillis = 30_000, genesis, trustedNetwork } = options;
+    this.#nodes = new Nodes([nodes].flat(), token, timeoutMillis, genesis, trustedNetwork);
   }
 
   /** Calls any method of docs/reference/rpc.md. Integers in the result are `bigint`s. */

@@ -2,7 +2,7 @@
 import type * as inNode from "./connection.js";
 
 export const send: typeof inNode.send = async (url, headers, body, signal) => {
-  const response = await fetch(url, { method: "POST", headers, body, signal });
+  const response = await fetch(url, { method: "POST", headers, body, signal, redirect: "error" });
   const reader = response.body?.getReader();
   return { status: response.status, read: async () => reader?.read() };
 };
@@ -13,3 +13,5 @@ export const openWebSocket: typeof inNode.openWebSocket = (url, protocols) =>
 export const closeIdleConnections: typeof inNode.closeIdleConnections = () => {};
 
 export const proxyName: typeof inNode.proxyName = () => undefined;
+
+export const variable: typeof inNode.variable = () => undefined;

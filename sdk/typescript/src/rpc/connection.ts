@@ -63,3 +63,8 @@ export function closeIdleConnections(): void {
 export function proxyName(url: URL): string | undefined {
   return proxyFor(url)?.name;
 }
+
+/** The value of an environment variable. */
+export function variable(name: string): string | undefined {
+  return process.env[name];
+}

@@ -1,6 +1,7 @@
 import { requireText, requireType } from "../arguments.js";
 import { FormatError, wellFormed } from "../errors.js";
 import type { Genesis } from "../genesis.js";
+import { isAmbiguous, requireSafeForToken } from "./hosts.js";
 
 export interface Endpoint {
   url: URL;
@@ -27,7 +28,7 @@ export function blame<E extends Error & { node?: string }>(error: E, endpoint: E
   return error;
 }
 
-/** A node's RPC URL, alone or with a token of that node. Beyond loopback, send a token only over HTTPS. */
+/** A node's RPC URL, alone or with a token of that node. */
 export type NodeAddress = string | { url: string; token?: string };
 
 /**
@@ -47,6 +48,7 @@ export class Nodes {
     token: string | undefined,
     readonly timeoutMillis: number,
     readonly genesis?: Genesis,
+    trustedNetwork = false,
   ) {
     wellFormed(addresses.length > 0, "a client needs at least one node");
     // The operator of one node could use the token at the other.
@@ -55,10 +57,10 @@ export class Nodes {
     this.#endpoints = addresses.map((address) => {
       const node = typeof address === "string" ? { url: address } : address;
       requireType(typeof node?.url === "string", "a node", node, "its URL as a string, or { url, token }");
-      const secret = node.token ?? token;
-      if (secret !== undefined) requireText("the token", secret);
-      wellFormed(/^[ -~]*$/.test(secret?.trim() ?? ""), "a token is one line of ASCII: pass the content of its file");
-      return { url: parseUrl(node.url), token: secret?.trim(), timeoutMillis, chainId: genesis?.chainId, contact };
+      const secret = tokenIn(node.token ?? token ?? "");
+      const url = parseUrl(node.url.trim());
+      if (secret) requireSafeForToken(url, trustedNetwork);
+      return { url, token: secret, timeoutMillis, chainId: genesis?.chainId, contact };
     });
   }
 
@@ -77,18 +79,32 @@ export class Nodes {
   }
 }
 
+/** The first line that is not blank. `trim` also removes a byte order mark. */
+function tokenIn(text: string): string {
+  requireText("the token", text);
+  const token = /^([!-~]*)[ \t]*(?:[\r\n]|$)/.exec(text.trim())?.[1];
+  wellFormed(
+    token !== undefined,
+    text.includes("\0")
+      ? "the token's file is encoded in UTF-16: save it as UTF-8"
+      : "a token is one word of printable ASCII: pass the content of its file",
+  );
+  return token;
+}
+
 /** No error repeats the URL, which may contain a password. */
 function parseUrl(text: string): URL {
-  wellFormed(/^https?:\/\//.test(text), "a node's URL must begin with http:// or https://");
+  wellFormed(/^https?:\/\//i.test(text), "a node's URL must begin with http:// or https://");
   wellFormed(!/,\s*https?:\/\//.test(text), "pass several nodes as an array, not as one string");
-  const malformed = "a node's URL is malformed: write it as http://HOST:PORT, with a port from 1 to 65535";
+  const malformed =
+    "a node's URL is malformed: write it as http://HOST:PORT, with a name or a full IP address, and a port from 1 to 65535";
   let url;
   try {
     url = new URL(text);
   } catch {
     throw new FormatError(malformed);
   }
-  wellFormed(url.port !== "0", malformed);
   wellFormed(!url.username && !url.password, "a node's URL cannot contain a user or password: pass a token instead");
+  wellFormed(url.port !== "0" && !isAmbiguous(text, url), malformed);
   return url;
 }

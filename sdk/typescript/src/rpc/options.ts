@@ -14,6 +14,11 @@ export interface ClientOptions {
   /** The RPC token of the only node. With several nodes, pass each as `{ url, token }`. */
   token?: string;
   /**
+   * Allows tokens for `http://` URLs outside loopback, where they are sent unencrypted. In Node.js, so does the
+   * environment variable `QUORATE_CLIENT_TRUSTED_NETWORK=true`.
+   */
+  trustedNetwork?: boolean;
+  /**
    * How long each answer of a node may take, in addition to `waitMillis`; default 30,000. A node that signs a write
    * waits about as long for its finality.
    */

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { request, type RequestOptions } from "node:http";
 import { BlockList, isIP, type Socket } from "node:net";
 import { connect } from "node:tls";
+import { quoted } from "../quoted.js";
 import { TransportError } from "./errors.js";
 
 /** A proxy would connect to its own machine, and would see the operator's token. */
@@ -10,51 +11,73 @@ const THIS_MACHINE = "localhost,127.0.0.0/8,::1,0.0.0.0,::";
 const VALUE = /^(?:http:\/\/|(?!\w+:\/\/))(?:(.*)@)?([\w.-]+|\[[0-9a-f:.]+\])(?::(\d{1,5}))?\/?$/i;
 /** The same as curl's. */
 const DEFAULT_PORT = "1080";
+const WITH_PORT = /^(\[.*\]|[^:/]+):(\d{1,5})$/;
+/** A name that ends in a number is a part of an address, which would never match. */
+const NAME = /^(?:\*?\.)?((?:[\w-]+\.)*(?!(?:\d+|0x[0-9a-f]*)\.?$)[\w-]+)\.?$/;
+const RANGE = /^(?:\[([^/]+)\]|([^/]+))(?:\/(\d{1,3}))?$/;
 
 /** The proxy that the environment names for a URL, if any. */
 export function proxyFor(url: URL, environment = process.env): HttpProxy | undefined {
   const nameOf = (lower: string) => [lower, lower.toUpperCase()].find((name) => environment[name]?.trim());
   const variable = nameOf(`${url.protocol.slice(0, -1)}_proxy`);
-  if (!variable || isListed(url, environment[nameOf("no_proxy") ?? "no_proxy"] ?? "")) return undefined;
+  const list = nameOf("no_proxy") ?? "no_proxy";
+  if (!variable || isListed(url, list, environment[list] ?? "")) return undefined;
+  if (variable === "HTTP_PROXY" && environment.REQUEST_METHOD) {
+    throw new TransportError("denied", "a request can set HTTP_PROXY in a CGI program, so use http_proxy");
+  }
   return new HttpProxy(variable, environment[variable]!.trim(), url);
 }
 
-function isListed(url: URL, list: string): boolean {
+function isListed(url: URL, variable: string, list: string): boolean {
+  const entries = `${THIS_MACHINE},${list}`.split(/[,\s]+/).filter(Boolean);
+  const verdicts = entries.map((entry) => covers(entry, url));
+  if (verdicts.includes(true)) return true;
+  // Such an entry may be meant for this node, whose token the proxy must then not see.
+  const unusable = entries[verdicts.indexOf(undefined)];
+  if (unusable === undefined) return false;
+  const problem = "which is not a name, an IP address or a range such as 10.0.0.0/8: correct or remove it";
+  throw new TransportError("denied", `${variable} has the entry ${quoted(unusable)}, ${problem}`);
+}
+
+/** Undefined if the entry has none of the known forms. */
+function covers(text: string, url: URL): boolean | undefined {
+  const bare = text.toLowerCase().replace(/^https?:\/\/|\/$/g, "");
+  const [, entry = bare, port = portOf(url)] = WITH_PORT.exec(bare) ?? [];
+  if (!isPort(port)) return undefined;
   const host = normalized(url.hostname);
-  const names = (entry: string) =>
-    entry === "*" || (isIP(host) ? isInRange(host, entry) : `.${host}`.endsWith(`.${entry}`));
-  const entries = `${THIS_MACHINE},${list}`.split(/[,\s]+/);
-  if (entries.map(normalized).some(names)) return true;
-  // To ignore such an entry would send the token to a proxy that the user wanted to bypass.
-  const ownPort = new RegExp(`:${portOf(url)}$`);
-  const meant = entries.find((entry) => {
-    const [base = "", prefix] = normalized(entry.replace(/^https?:\/\/|\/$/g, "").replace(ownPort, "")).split("/");
-    return prefix === undefined ? names(base) : isIP(host) && isIP(base) === isIP(host) && !isPrefixOf(base, prefix);
-  });
-  if (meant === undefined) return false;
-  const remedy = "write a name, an address or a range such as 10.0.0.0/8, without a scheme or port";
-  throw new TransportError("denied", `NO_PROXY cannot have the entry ${meant}: ${remedy}`);
+  const name = NAME.exec(entry)?.[1];
+  const isForHost = entry === "*" || (name ? `.${host}`.endsWith(`.${name}`) : isInRange(host, entry));
+  return isForHost && Number(port) === Number(portOf(url));
 }
 
 function portOf({ port, protocol }: URL): string {
   return port || (protocol === "https:" ? "443" : "80");
 }
 
-function isPrefixOf(address: string, prefix: string): boolean {
-  return /^\d+$/.test(prefix) && Number(prefix) <= (isIP(address) === 4 ? 32 : 128);
+function isPort(text: string): boolean {
+  return Number(text) >= 1 && Number(text) <= 65_535;
 }
 
 function normalized(host: string): string {
-  return host.toLowerCase().replace(/^\*?\.|\.$|[[\]]/g, "");
+  return host.toLowerCase().replace(/\.$|[[\]]/g, "");
 }
 
-function isInRange(address: string, range: string): boolean {
-  const [family, bits] = isIP(address) === 4 ? (["ipv4", 32] as const) : (["ipv6", 128] as const);
-  const [base = "", prefix = String(bits)] = range.split("/");
-  if (isIP(base) !== isIP(address) || !isPrefixOf(base, prefix)) return false;
+function isInRange(host: string, range: string): boolean | undefined {
+  const [, inBrackets, base = inBrackets ?? "", prefix] = RANGE.exec(range) ?? [];
+  const bits = isIP(base) === 4 ? 32 : 128;
+  const length = Number(prefix ?? bits);
+  if (!isIP(base) || length > bits) return undefined;
+  // Node.js takes every IPv4 address for a part of ::/0.
+  const isIpv4 = (address: string) => contains("0.0.0.0", 0, address);
+  return isIP(host) !== 0 && isIpv4(host) === isIpv4(base) && contains(base, length, host);
+}
+
+/** An IPv4 address in the notation of IPv6 counts as IPv4. */
+function contains(base: string, length: number, address: string): boolean {
+  const familyOf = (text: string) => (isIP(text) === 4 ? "ipv4" : "ipv6");
   const subnet = new BlockList();
-  subnet.addSubnet(base, Number(prefix), family);
-  return subnet.check(address, family);
+  subnet.addSubnet(base, length, familyOf(base));
+  return subnet.check(address, familyOf(address));
 }
 
 /** Waits for the handshake, because a request refuses a socket on which data has arrived, even that of TLS itself. */
@@ -87,7 +110,7 @@ class HttpProxy {
         : `${variable} does not have the form ${form}`,
     );
     if (!host || (host.startsWith("[") && !isIP(normalized(host)))) throw unusable;
-    if (Number(port) < 1 || Number(port) > 65_535) throw unusable;
+    if (!isPort(port)) throw unusable;
     try {
       const pair = user && decodeURIComponent(user.includes(":") ? user : `${user}:`);
       if (pair) this.#credentials["Proxy-Authorization"] = `Basic ${Buffer.from(pair).toString("base64")}`;

@@ -167,7 +167,7 @@ test("a node's own error names the node, without the query of its URL", async (t
 
 test("a token that no header can carry is refused, and not repeated", () => {
   assert.throws(
-    () => new Client("http://127.0.0.1", { token: "secret\nsecond line" }),
+    () => new Client("http://127.0.0.1", { token: "secret\u0001" }),
     (error: Error) => error.name === "FormatError" && !inspect(error).includes("secret"),
   );
 });

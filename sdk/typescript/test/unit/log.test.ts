@@ -181,7 +181,7 @@ test("bad arguments reach no node", async () => {
   await assert.rejects(client.appendLog("events", "x"), FormatError);
   await assert.rejects(client.readLog("events", { fromIndex: 1n }), FormatError);
   await assert.rejects(client.followLog("@shared", { fromIndex: 0n }).next(), FormatError);
-  for (const after of ["", "-1", "1:ab", `1:${"AB".repeat(32)}`]) {
+  for (const after of ["", "-1", "1:ab"]) {
     await assert.rejects(client.readLog("@shared", { after }), FormatError);
   }
   await assert.rejects(client.readLog("@shared", { fromIndex: 1n, after: "0" }), FormatError);

@@ -34,41 +34,6 @@ async function serveProxy(t: TestContext, variable: string, port: number, listen
   return proxy;
 }
 
-test("this machine and the hosts of NO_PROXY are reached directly", () => {
-  for (const [host, list, direct] of [
-    ["localhost", "", true],
-    ["127.8.9.10", "", true],
-    ["[::1]", "", true],
-    ["127.0.0.1.example.org", "", false],
-    ["node.example.org", "a, EXAMPLE.org", true],
-    ["example.org.", ".example.org", true],
-    ["badexample.org", "example.org,,", false],
-    ["example.org", "*", true],
-    ["10.1.2.3", "2.3,10.1.2.3:80,fd00::/129,::/0", false],
-    ["10.1.255.3", "10.1.128.0/17", true],
-    ["10.1.127.3", "10.1.128.0/17", false],
-    ["[fd00::5]", "fd00::/8", true],
-    ["[fd00::5]", "[FD00:0::5]", true],
-    ["[fd00::443]", "fd00::443", true],
-    ["[fd00::5]", "fe80::/10,10.0.0.0/8", false],
-  ] as const) {
-    assert.equal(!proxyFor(new URL(`https://${host}`), { HTTPS_PROXY: "a:1", NO_PROXY: list }), direct, host + list);
-  }
-});
-
-test("an entry of NO_PROXY that is meant for the node and malformed is an error, and not ignored", () => {
-  for (const [host, entry] of [
-    ["10.1.2.3", "10.0.0.0/33"],
-    ["node.example.org:9944", "example.org:9944"],
-    ["node.example.org", "https://node.example.org/"],
-    ["[fd00::5]:9944", "[fd00::5]:9944"],
-  ] as const) {
-    const choose = (list: string) => proxyFor(new URL(`https://${host}`), { HTTPS_PROXY: "a:1", NO_PROXY: list });
-    assert.throws(() => choose(entry), { kind: "denied", message: /^NO_PROXY cannot have the entry/ }, entry);
-    assert.equal(choose(`${entry},*`), undefined);
-  }
-});
-
 test("a SOCKS proxy ends a follower and a subscription at once, unless NO_PROXY lists the node", async (t) => {
   process.env.HTTPS_PROXY = (await serve(t)).url.replace("http://", "socks5://me:secret@");
   t.after(() => delete process.env.HTTPS_PROXY);
@@ -84,16 +49,6 @@ test("a proxy and a node may have IPv6 addresses", async (t) => {
   process.env.HTTP_PROXY = url.replace("127.0.0.1", "[::ffff:127.0.0.1]");
   t.after(() => delete process.env.HTTP_PROXY);
   assert.match(String((await new Client("http://[fd00::5]:9944").call("net.peers")).url), /^http:..\[fd00::5\]:9944/);
-});
-
-test("the scheme chooses the variable, and an unusable value is not repeated", () => {
-  const url = new URL("https://node");
-  assert.equal(proxyFor(url, { HTTP_PROXY: "a:1" }), undefined);
-  assert.equal(proxyFor(url, { HTTPS_PROXY: "a:1", https_proxy: "b" })?.name, "the proxy b:1080 (https_proxy)");
-  for (const value of ["ftp://me:secret@a:1", "me:secret%@a:1", "a:70000", "a:0", "[:::]:1", "::1:80"]) {
-    const message = "HTTPS_PROXY does not have the form http://[USER:PASSWORD@]HOST:PORT";
-    assert.throws(() => proxyFor(url, { HTTPS_PROXY: value }), { kind: "denied", message });
-  }
 });
 
 test("a proxy forwards a plain call, and its refusal names it", async (t) => {

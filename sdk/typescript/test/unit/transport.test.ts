@@ -4,6 +4,7 @@ import { json } from "node:stream/consumers";
 import { test, type TestContext } from "node:test";
 import { inspect } from "node:util";
 import { Client, RpcCode, toHex } from "@quorate/client";
+import { send as sendInBrowser } from "#internal/rpc/connection-browser";
 import { answer, error, serve } from "../servers.js";
 
 const TRANSACTION = { id: "00", expiryMillis: 1n, bytes: Uint8Array.of(1) };
@@ -65,6 +66,15 @@ test("a password in a URL is refused, and not repeated", () => {
     assert.throws(() => new Client(url), isDiscreet);
   }
   assert.throws(() => new Client(["http://a", { url: "http://ann:secret@b" }]), /pass a token instead/);
+});
+
+test("no redirection is followed, in Node.js or with a browser's fetch", async (t) => {
+  const target = await serve(t, () => assert.fail("the request has followed the redirection"));
+  const redirect: RequestListener = (_, response) => response.writeHead(307, { Location: target.url }).end();
+  const { client, url } = await serve(t, redirect, { token: "secret" });
+  await assert.rejects(client.head(), /a redirection/);
+  await assert.rejects(client.subscribe({ topic: "blocks" }, { fromHeight: 1n }).next(), /a redirection/);
+  await assert.rejects(sendInBrowser(new URL(url), {}, "{}", t.signal), TypeError);
 });
 
 test("a token goes only to its own node", async (t) => {

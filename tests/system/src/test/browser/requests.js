@@ -160,6 +160,18 @@ run(async () => {
   await page.locator('#token-text').waitFor();
   assert.equal(await page.locator('main:visible, nav:visible, #search:visible').count(), 0);
   await inspect(page, 'logged-out');
+  assert.equal(await page.locator('#trusted-network').isVisible(), false);
+
+  // A page that came unencrypted from another machine takes a token only on a trusted network.
+  const plain = await context.newPage();
+  await plain.addInitScript(() => Object.defineProperty(window, 'isSecureContext', { value: false }));
+  await plain.goto(url);
+  await plain.locator('#token-text').fill('withheld');
+  await plain.locator('#token-text').press('Enter');
+  assert.equal(await plain.evaluate(() => sessionStorage.length), 0);
+  await plain.locator('#trusted-network').check();
+  await useToken(plain, 'on-the-lan', ['read']);
+  await plain.close();
   await useToken(page, 'viewer', ['read']);
 
   // The request that waits for this member comes first, and that of a policy which is not pinned is not listed.

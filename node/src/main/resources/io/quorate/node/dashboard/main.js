@@ -141,6 +141,10 @@ function showLink(what, { known = false } = {}) {
   }
 }
 
+// Without TLS and outside loopback, the browser submits the form only once the box is ticked.
+byId("unencrypted").hidden = window.isSecureContext;
+byId("trusted-network").required = !window.isSecureContext;
+
 byId("token").addEventListener("submit", (event) => {
   event.preventDefault();
   const text = byId("token-text").value.trim();

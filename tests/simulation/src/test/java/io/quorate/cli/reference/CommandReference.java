@@ -22,7 +22,7 @@ final class CommandReference {
     private record OptionSet(String name, String command, String pattern) {}
 
     private static final List<OptionSet> SETS = List.of(
-            new OptionSet("client", "status", "--json|--profile|--rpc.*"),
+            new OptionSet("client", "status", "--json|--profile|--rpc.*|--trusted-network"),
             new OptionSet("read", "decision show", "--consistency|--min-height"),
             new OptionSet("signing", "vote", "--chain|--key-file|--passphrase-file"),
             new OptionSet("owner", "member sign", "--chain|--owner-key|--passphrase-file|--yes"),

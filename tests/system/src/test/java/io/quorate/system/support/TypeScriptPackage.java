@@ -15,7 +15,7 @@ public final class TypeScriptPackage {
         run("(cd '" + Path.of("../..").toAbsolutePath() + "' && tar -c"
                 + " --exclude=sdk/typescript/{node_modules,build,dist}"
                 + " {node,apps/*/plugin}/src/main/resources apps/*/core/src/main/proto"
-                + " dist/src/apps/resources/META-INF/quorate/chain-ids.properties"
+                + " dist/src/apps/resources/META-INF/quorate/chain-ids.properties sdk/input-cases.json"
                 + " sdk/typescript tests/client-benchmark docs config/chains */src/main/proto .editorconfig) | tar -x");
     }
 

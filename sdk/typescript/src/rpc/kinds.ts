@@ -53,6 +53,7 @@ export const METHOD_KINDS = new Map<string, "READ" | "QUERY" | "SUBMIT" | "SIGNE
   ["net.bans", "QUERY"],
   ["net.peers", "QUERY"],
   ["node.snapshots", "QUERY"],
+  ["proposal.check", "READ"],
   ["proposal.get", "READ"],
   ["proposal.list", "READ"],
   ["rpc.discover", "QUERY"],

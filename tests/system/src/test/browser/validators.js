@@ -29,6 +29,7 @@ async function proposals(page) {
   await untilSays(page, '#waiting-proposals', 'set the stake of bob to 908');
   // A summary leaves this out.
   await untilSays(page, '#waiting-proposals', 'if its validator has left, it may join again');
+  await untilSays(page, '#proposals', 'also sets the stake of alice, so the later one would undo the other');
   await untilSays(page, '#proposals-note', '1 to 12 of 14');
   await inspect(page, 'departures');
   const ids = () => page.locator('#proposals h3').allTextContents();

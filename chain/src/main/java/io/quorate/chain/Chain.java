@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.chain.BlockExecutor.Exclusion;
 import io.quorate.chain.governance.Configuration;
+import io.quorate.chain.governance.ProposalTrial;
 import io.quorate.chain.members.Balances;
 import io.quorate.chain.members.KeySchemes;
 import io.quorate.chain.members.Members;
@@ -15,6 +16,7 @@ import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.ChainRules;
+import io.quorate.chain.staking.PastSets;
 import io.quorate.chain.staking.StakingRules;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.window.OpenPeriod;
@@ -332,6 +334,12 @@ public final class Chain implements Application {
         return result instanceof TransactionResult.Failed failed
                 ? Optional.of(new Rejection(failed.code(), schemas().message(failed)))
                 : Optional.empty();
+    }
+
+    /** Tries proposals on a state, at the time of the next block; empty if this node lacks one of its modules. */
+    public Optional<ProposalTrial> proposalTrial(ReadableState state, BlockTime time) {
+        BlockContext block = PastSets.trialBlock(state, PastSets.of(state).current(), time, false);
+        return modules.of(state).map(router -> new ProposalTrial(state, rules, router, block, MAX_TRANSACTION_WORK));
     }
 
     /**

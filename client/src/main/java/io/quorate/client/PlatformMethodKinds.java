@@ -42,6 +42,7 @@ final class PlatformMethodKinds {
             case "net.bans" -> MethodKind.QUERY;
             case "net.peers" -> MethodKind.QUERY;
             case "node.snapshots" -> MethodKind.QUERY;
+            case "proposal.check" -> MethodKind.READ;
             case "proposal.get" -> MethodKind.READ;
             case "proposal.list" -> MethodKind.READ;
             case "rpc.discover" -> MethodKind.QUERY;

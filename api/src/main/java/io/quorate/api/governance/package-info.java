@@ -1,5 +1,5 @@
 /**
- * Owner requests, proposals and upgrades in words.
+ * Owner requests, proposals and upgrades in words, and the settings that a proposal is built on.
  *
  * <p>Invariant: the text of a request or proposal is derived from the signed bytes alone, leaves out nothing that has
  * an effect, and has no control characters.

@@ -9,6 +9,7 @@ import io.quorate.protocol.types.VotingPower;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The results of the methods {@code proposal.*}, {@code chain.parameters} and {@code chain.upgrade}. */
 public final class GovernanceAnswers {
@@ -57,6 +58,21 @@ public final class GovernanceAnswers {
 
             @Doc("the content in words: each numbered action, followed by its details; omitted by nodes before 0.7.0")
             Optional<List<String>> lines) {}
+
+    public record ProposalCheck(
+            @Doc("the reasons not to approve it") Objections objections,
+            @Doc(AsOf.DOC) AsOf asOf) {}
+
+    public record Objections(
+            @Doc("which action would fail if the proposal had a quorum now, and why")
+            Optional<String> failure,
+
+            @Doc("how it could undo another change or be undone, or why another open proposal comes first")
+            List<String> conflicts) {
+        public List<String> all() {
+            return Stream.concat(failure.stream(), conflicts.stream()).toList();
+        }
+    }
 
     /** Which of the members with voting power have agreed to something. */
     public record Tally(

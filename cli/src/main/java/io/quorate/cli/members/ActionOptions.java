@@ -2,6 +2,7 @@ package io.quorate.cli.members;
 
 import com.google.protobuf.ByteString;
 import io.quorate.api.governance.ParameterText;
+import io.quorate.api.governance.SettingsBase;
 import io.quorate.api.module.ModuleJar;
 import io.quorate.api.module.ModuleNames;
 import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;

@@ -5,12 +5,16 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
+import io.quorate.api.rpc.GovernanceAnswers.Objections;
 import io.quorate.api.rpc.GovernanceAnswers.ParameterSet;
+import io.quorate.api.rpc.GovernanceAnswers.ProposalCheck;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalDetails;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalList;
 import io.quorate.api.rpc.InstanceAnswers.Identity;
 import io.quorate.api.rpc.MemberAnswers.Executed;
 import io.quorate.api.rpc.MemberAnswers.MemberDetails;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.cli.genesis.ShortEpochs;
 import io.quorate.cli.genesis.ShortEpochs.Figures;
 import io.quorate.cli.rpc.RpcClient;
@@ -24,6 +28,7 @@ import io.quorate.protocol.types.IdPrefix;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -78,6 +83,41 @@ public record GovernanceClient(RpcClient client) {
         return Json.object().put("id", id.toHex());
     }
 
+    /** Empty if the node is too old to check a proposal. */
+    Optional<Objections> objections(Proposal proposal) throws InterruptedException {
+        return client.typed("proposal.check", ignored -> {
+            try {
+                return Optional.of(check(client, proposal));
+            } catch (RpcErrorException e) {
+                if (e.code() == ErrorCode.METHOD_NOT_FOUND.number()) {
+                    return Optional.empty();
+                }
+                throw e;
+            }
+        });
+    }
+
+    /** A proposal may build on one that has just passed at another node, so a failure is confirmed. */
+    Optional<Objections> confirmedObjections(Proposal proposal) throws InterruptedException {
+        Optional<Objections> found = objections(proposal);
+        if (found.flatMap(Objections::failure).isEmpty()) {
+            return found;
+        }
+        return client.typed("proposal.check", ignored -> {
+            try {
+                return Optional.of(check(client.with(Consistency.LINEARIZABLE), proposal));
+            } catch (RpcErrorException unconfirmed) {
+                return found;
+            }
+        });
+    }
+
+    private static Objections check(RpcClient node, Proposal proposal)
+            throws RpcErrorException, IOException, InterruptedException {
+        ObjectNode parameters = Json.object().put("content", HexFormat.of().formatHex(Encoding.encode(proposal)));
+        return node.tryCall("proposal.check", parameters, ProposalCheck.class).objections();
+    }
+
     ChainParameters parameters() throws InterruptedException {
         return client.call("chain.parameters", ChainParameters.class);
     }
@@ -110,8 +150,9 @@ public record GovernanceClient(RpcClient client) {
     }
 
     /** Returns when the request is final. Later reads reflect it. */
-    Executed submit(RequestFile signed) throws InterruptedException {
-        return client.call("member.submit", Json.of(signed), Executed.class);
+    Executed submit(RequestFile signed, boolean force) throws InterruptedException {
+        ObjectNode parameters = Json.of(signed);
+        return client.call("member.submit", force ? parameters.put("force", true) : parameters, Executed.class);
     }
 
     private <T extends Record> T require(String method, ObjectNode parameters, Class<T> type)

@@ -217,12 +217,12 @@ public final class MemberCommand implements CommandGroup {
         request.words().forEach(terminal.messages()::show);
         GovernanceClient client = new GovernanceClient(node.client());
         // The settings may have changed while the file was on its way to the owner and back.
-        for (OwnerAction action : request.decoded().getActionsList()) {
-            if (action.hasApprove()) {
-                ProposalReview.beforeApproval(client, action.getApprove(), force.isGiven(), terminal);
-            }
-        }
-        force.accept(RequestHarms.of(client.client(), request.decoded(), terminal), terminal);
-        return new RequestSubmission(client, node, terminal).submit(request);
+        OwnerAction first = request.decoded().getActions(0);
+        ProposalReview review = first.hasApprove()
+                ? ProposalReview.beforeApproval(client, first.getApprove(), terminal)
+                : ProposalReview.NONE;
+        RequestSubmission submission = new RequestSubmission(client, node, review, terminal);
+        submission.check(request, force);
+        return submission.submit(request);
     }
 }

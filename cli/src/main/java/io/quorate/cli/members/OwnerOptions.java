@@ -100,15 +100,14 @@ public final class OwnerOptions {
         Map<String, Signer> owners = key.severalDevelopmentOwners();
         if (owners.isEmpty()) {
             requireOneWayToSign();
-            review(proposal, terminal);
-            return request(terminal, asking -> approval);
+            return request(terminal, asking -> approval, review(proposal, terminal));
         }
         if (member.isPresent() || out.isPresent() || sequence.isPresent()) {
             throw OperatorException.usage(
                     "--member, --out and --sequence are for the request of one owner: remove them, or name only one");
         }
-        review(proposal, terminal);
         GovernanceClient client = client();
+        RequestSubmission submission = new RequestSubmission(client, node, review(proposal, terminal), terminal);
         List<RequestFile> signed = new ArrayList<>();
         for (Map.Entry<String, Signer> owner : owners.entrySet()) {
             Optional<MemberDetails> found = client.findMember(owner.getValue().publicKey());
@@ -123,8 +122,8 @@ public final class OwnerOptions {
             throw OperatorException.failure(
                     "none of these development keys can approve: check --scheme, and see quorate member list");
         }
-        force.accept(RequestHarms.of(client.client(), signed.get(0).decoded(), terminal), terminal);
-        return new RequestSubmission(client, node, terminal).submitApprovals(Proposals.id(proposal), signed);
+        submission.check(signed.get(0), force);
+        return submission.submitApprovals(Proposals.id(proposal), signed);
     }
 
     /** The node key shows this in every scheme, because it is always an Ed25519 key. */
@@ -137,8 +136,14 @@ public final class OwnerOptions {
     /** Makes a request with the actions for the member that asks. Returns the exit status. */
     int request(Terminal terminal, Function<MemberLine, List<OwnerAction>> actions) throws InterruptedException {
         requireOneWayToSign();
+        return request(terminal, actions, ProposalReview.NONE);
+    }
+
+    private int request(Terminal terminal, Function<MemberLine, List<OwnerAction>> actions, ProposalReview review)
+            throws InterruptedException {
         GovernanceClient client = client();
         if (out.isPresent()) {
+            force.accept(review.conflicts(), terminal);
             RequestFile request = unsigned(client.member(member.orElseThrow()), LIFETIME_OF_FILE, actions);
             Force.warn(RequestHarms.of(client.client(), request.decoded(), terminal), terminal);
             write(request, out.get(), terminal);
@@ -152,8 +157,9 @@ public final class OwnerOptions {
                     + asking.member().owner());
         }
         RequestFile request = unsigned(asking, LIFETIME_IF_SUBMITTED, actions);
-        force.accept(RequestHarms.of(client.client(), request.decoded(), terminal), terminal);
-        return new RequestSubmission(client, node, terminal).submit(key.sign(request, owner, terminal));
+        RequestSubmission submission = new RequestSubmission(client, node, review, terminal);
+        submission.check(request, force);
+        return submission.submit(key.sign(request, owner, terminal));
     }
 
     private void requireOneWayToSign() {
@@ -163,9 +169,9 @@ public final class OwnerOptions {
         }
     }
 
-    private void review(Proposal proposal, Terminal terminal) throws InterruptedException {
-        ProposalReview.beforeApproval(
-                client(), OperatorException.check("", () -> wellFormed(proposal)), force.isGiven(), terminal);
+    private ProposalReview review(Proposal proposal, Terminal terminal) throws InterruptedException {
+        return ProposalReview.beforeApproval(
+                client(), OperatorException.check("", () -> wellFormed(proposal)), terminal);
     }
 
     private static Proposal wellFormed(Proposal proposal) {

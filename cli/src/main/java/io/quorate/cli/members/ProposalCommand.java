@@ -116,9 +116,10 @@ public final class ProposalCommand implements CommandGroup {
         ConsistencyOptions.warnIfStale(proposal.asOf(), terminal);
         ProposalReview review = proposal.state().status().equals(ProposalLine.OPEN)
                 ? ProposalReview.of(client, proposal.content())
-                : new ProposalReview(List.of(), false);
+                : ProposalReview.NONE;
         ObjectNode json = proposal.json().put("outdated", review.outdated());
         review.changes().forEach(json.putArray("changes")::add);
+        review.checked().ifPresent(objections -> json.set("objections", Json.of(objections)));
         if (!node.printed(json, terminal)) {
             proposal.lines().forEach(terminal::show);
             review.lines().forEach(terminal::show);

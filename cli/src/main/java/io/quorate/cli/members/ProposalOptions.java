@@ -1,6 +1,7 @@
 package io.quorate.cli.members;
 
 import com.google.protobuf.ByteString;
+import io.quorate.api.governance.SettingsBase;
 import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto.Action;
@@ -52,7 +53,9 @@ public final class ProposalOptions {
                 .build();
         return owner.approve(
                 terminal,
-                SettingsBase.isNeededBy(actions) ? SettingsBase.of(parameters()).stamp(proposal) : proposal);
+                SettingsBase.replacedBy(actions).isEmpty()
+                        ? proposal
+                        : SettingsBase.of(parameters()).stamp(proposal));
     }
 
     /** The options that choose the node and the form of the output. */

@@ -6,6 +6,7 @@ import io.quorate.api.rpc.GovernanceAnswers.Voter;
 import io.quorate.api.rpc.MemberAnswers.Executed;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
+import io.quorate.cli.options.Force;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.PendingText;
 import io.quorate.cli.terminal.Terminal;
@@ -13,18 +14,29 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.node.errors.OperatorException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
 /** Submits a signed request, and shows what became of it. */
-record RequestSubmission(GovernanceClient client, ClientOptions output, Terminal terminal) {
+record RequestSubmission(GovernanceClient client, ClientOptions output, ProposalReview review, Terminal terminal) {
+    /**
+     * Refuses a request that could do harm, unless it is forced. All harms are named at once, since one {@code --force}
+     * accepts them all.
+     */
+    void check(RequestFile request, Force force) throws InterruptedException {
+        List<String> harms = new ArrayList<>(review.conflicts());
+        harms.addAll(RequestHarms.of(client.client(), request.decoded(), terminal));
+        force.accept(harms, terminal);
+    }
+
     /**
      * Returns the exit status.
      *
      * @throws OperatorException if the request fails, or the proposal that it completes
      */
     int submit(RequestFile signed) throws InterruptedException {
-        Executed done = client.submit(signed);
+        Executed done = client.submit(signed, review.overridesNode());
         OwnerAction first = signed.decoded().getActions(0);
         if (first.hasApprove()) {
             show(client.proposal(Proposals.id(first.getApprove())), done);
@@ -43,7 +55,7 @@ record RequestSubmission(GovernanceClient client, ClientOptions output, Terminal
     int submitApprovals(Hash id, List<RequestFile> approvals) throws InterruptedException {
         Iterator<RequestFile> remaining = approvals.iterator();
         while (true) {
-            Executed done = client.submit(remaining.next());
+            Executed done = client.submit(remaining.next(), review.overridesNode());
             VerifiedProposal proposal = client.proposal(id);
             if (!remaining.hasNext() || !proposal.state().status().equals(ProposalLine.OPEN)) {
                 show(proposal, done);

@@ -110,9 +110,14 @@ class DangerousCommandsTest {
         assertThat(result.err()).contains("nothing was changed", "--set epoch-duration=" + least, "add --force");
     }
 
-    private static void assertHarmless(CommandResult result) {
+    /** Makes a proposal, and withdraws it, so that it conflicts with no later one. */
+    private static void assertHarmless(InProcessCluster cluster, String line) {
+        CommandResult result = run(cluster, "a", line);
         assertThat(result.status()).as(result.toString()).isZero();
         assertThat(result.err()).doesNotContain("stop all writes");
+        assertThat(run(cluster, "a", "proposal withdraw " + result.out().split("\\s+", -1)[1])
+                        .status())
+                .isZero();
     }
 
     /** guarantees.md, Fault tolerance. */
@@ -125,7 +130,7 @@ class DangerousCommandsTest {
             String propose = "proposal new --set epoch-duration=";
             assertTooShort(run(cluster, "a", propose + "30s"), "1m");
             assertTooShort(run(cluster, "a", propose + "1m --set block-interval=1m"), "2m");
-            assertHarmless(run(cluster, "a", propose + "1m"));
+            assertHarmless(cluster, propose + "1m");
 
             CommandResult forced = run(cluster, "a", propose + "30s --force --json");
             assertThat(forced.err()).contains("warning: with 4 validators and epochs of 30s");
@@ -140,8 +145,8 @@ class DangerousCommandsTest {
             }
 
             // The next epoch is too short now, so only a change for the worse is refused.
-            assertHarmless(run(cluster, "a", propose + "40s"));
-            assertHarmless(run(cluster, "a", "proposal new --set delta=300ms"));
+            assertHarmless(cluster, propose + "40s");
+            assertHarmless(cluster, "proposal new --set delta=300ms");
             assertTooShort(run(cluster, "a", propose + "20s"), "1m");
         }
     }
@@ -159,8 +164,8 @@ class DangerousCommandsTest {
                     + Files.write(directory.resolve("d.json"), MemberFileFormat.write(newcomer.file()));
 
             assertTooShort(run(cluster, "a", admit + " --stake 100"), "1m");
-            assertHarmless(run(cluster, "a", admit));
-            assertHarmless(run(cluster, "a", admit + " --stake 100 --set epoch-duration=1m"));
+            assertHarmless(cluster, admit);
+            assertHarmless(cluster, admit + " --stake 100 --set epoch-duration=1m");
 
             cluster.admit(newcomer, 100);
             String join = "validator join --base-path " + cluster.basePath("d") + " --passphrase-file "

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import io.quorate.api.json.Json;
-import io.quorate.cli.CommandResult;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.network.LogCapture;
 import io.quorate.node.cluster.InProcessCluster;
@@ -150,10 +149,14 @@ class GovernanceCommandsTest {
     @Test
     void aProposalKeepsTheSettingsThatItOmitsAndCannotUndoAnotherOneUnnoticed() {
         String first = field("proposal new --module-settings kv={\"max_bytes\":5000000} +a @a", "/id");
-        String second = field("proposal new --module-settings kv={\"maxKeys\":88} +a @a", "/id");
-        assertThat(net.error("proposal new --module-settings kv={\"maxKeys\":88} +b @a"))
-                .contains("has the same actions", "quorate proposal approve " + second);
-        net.output("proposal approve " + second + " --member b --out DIR/late.json @a");
+        assertThat(net.error("proposal new --module-settings kv={\"max_bytes\":5000000} +b @a"))
+                .contains("has the same actions", "quorate proposal approve " + first);
+        String rival = "proposal new --module-settings kv={\"maxKeys\":88} +a @a";
+        assertThat(net.error(rival)).contains(first, "would undo the other", "--force");
+        // With the same power, the one that expires later comes first.
+        String second = field(rival + " --force --expires-in 1h", "/id");
+        assertThat(net.error("proposal approve +b @a " + second)).contains(first, "would undo the other");
+        net.output("proposal approve " + second + " --force --member b --out DIR/late.json @a");
 
         assertThat(net.run("proposal approve +b @a " + first).err())
                 .containsPattern("kv: changes maxBytes from \\d+ to 5000000");
@@ -171,15 +174,13 @@ class GovernanceCommandsTest {
     }
 
     @Test
-    void aWithdrawnProposalIsGoneAndAFailedOneFailsTheCommand() {
+    void aWithdrawnProposalIsGoneAndOneThatWouldFailIsNotMade() {
         String withdrawn = field("proposal new --expel c +a @a", "/id");
         net.output("proposal withdraw +a @a " + withdrawn);
         assertThat(net.error("proposal approve +b @a " + withdrawn)).contains("there is no proposal");
 
-        CommandResult failed =
-                net.run("proposal approve +b @b " + field("proposal new --set-stake nobody=1 +a @a", "/id"));
-        assertThat(failed.status()).isEqualTo(1);
-        assertThat(failed.err()).contains("changed nothing", "UNKNOWN_MEMBER");
+        assertThat(net.error("proposal new --set-stake nobody=1 --force +a @a"))
+                .contains("nothing was approved", "UNKNOWN_MEMBER");
     }
 
     @Test
@@ -208,6 +209,9 @@ class GovernanceCommandsTest {
         assertThat(log.lines())
                 .anyMatch(line -> line.startsWith("upgrade count begins") && line.endsWith("not ready: a, b, c"));
         assertThat(net.output("diagnose @b")).containsPattern("low +this node is not ready for upgrade count");
+
+        assertThat(net.error("proposal new --upgrade second --at 0s --force +a @a"))
+                .contains("nothing was approved", "UPGRADE_PENDING", "cancel it first");
 
         pass("--cancel-upgrade count");
 

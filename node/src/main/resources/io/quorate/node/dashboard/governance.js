@@ -54,7 +54,11 @@ export function addProposals(connection, onError) {
   let refreshes = 0;
   let contents = new Map(); // of the proposals that are shown, by id, since a content never changes
   // The list has only summaries, which are not enough to decide on.
-  const contentOf = async (id) => contents.get(id) ?? (await connection.call("proposal.get", { id, ...STALE })).lines;
+  const contentOf = async (id) => contents.get(id) ?? connection.call("proposal.get", { id, ...STALE });
+  const objectionsTo = async ({ content }) => {
+    const { failure, conflicts } = (await connection.call("proposal.check", { content, ...STALE })).objections;
+    return failure === undefined ? conflicts : [failure];
+  };
   const refresh = async () => {
     const turn = ++refreshes;
     const [{ proposals, total }, open, { member }, { members }] = await Promise.all([
@@ -65,12 +69,18 @@ export function addProposals(connection, onError) {
     ]);
     const waiting = open.filter(({ approvals }) => approvals.missing.some((voter) => voter.member === member));
     const read = new Map();
-    for (const { id } of [...proposals, ...waiting]) if (!read.has(id)) read.set(id, await contentOf(id));
+    const objections = new Map();
+    for (const { id, status } of [...proposals, ...waiting]) {
+      if (read.has(id)) continue;
+      read.set(id, await contentOf(id));
+      objections.set(id, status === "open" ? await objectionsTo(read.get(id)) : []);
+    }
     if (turn !== refreshes) return;
     contents = read;
     if (offset > 0 && offset >= total) return move(-offset);
     const known = members.map(({ name }) => name);
-    const cards = (some) => some.map((proposal) => card(proposal, read.get(proposal.id), known));
+    const cards = (some) =>
+      some.map((proposal) => card(proposal, read.get(proposal.id).lines, objections.get(proposal.id), known));
     showProposals(cards(proposals), offset, total);
     showWaitingProposals(cards(waiting), member);
   };
@@ -105,7 +115,7 @@ function showWaitingProposals(cards, member) {
   patch(byId("waiting-proposals").querySelector("ul"), ...cards);
 }
 
-function card({ id, status, approvals, expiryMillis, failure }, lines, members) {
+function card({ id, status, approvals, expiryMillis, failure }, lines, objections, members) {
   const rules =
     approvals === undefined
       ? [inline(failure ?? "")]
@@ -125,6 +135,7 @@ function card({ id, status, approvals, expiryMillis, failure }, lines, members) 
       html("p", { class: "status" }, status),
       html("ul", { class: "actions" }, ...lines.map((line) => html("li", {}, ...linked(line, members)))),
       html("p", { class: "quiet rules" }, ...rules),
+      ...objections.map((text) => html("p", { class: "caution objection" }, inline(`Do not approve: ${text}.`))),
     ),
   );
 }

@@ -4,10 +4,17 @@ import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
+import static io.quorate.node.rpc.TestOwners.forced;
 import static io.quorate.node.rpc.TestOwners.setStake;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
+import io.quorate.api.governance.SettingsBase;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
+import io.quorate.api.rpc.GovernanceAnswers.Objections;
+import io.quorate.api.rpc.GovernanceAnswers.ProposalCheck;
 import io.quorate.chain.governance.Governance;
 import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.governance.Proposals;
@@ -16,17 +23,24 @@ import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.client.TransactionBuilder;
+import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.modules.proto.KvProto;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** membership.md: the methods with which owners govern. Two of the three members are a quorum. */
 class GovernanceRpcTest {
@@ -129,10 +143,149 @@ class GovernanceRpcTest {
     void aFailedProposalSaysWhichActionFailed() {
         Proposal proposal = owners.proposal(setStake("alice", 5), setStake("nobody", 5));
 
-        execute(proposal);
+        rpc.result("member.submit", forced(owners.approval(ALICE, 1, proposal)));
+        rpc.result("member.submit", forced(owners.approval(BOB, 1, proposal)));
 
         assertThat(stateOf(proposal).get("failure").textValue())
                 .startsWith("action 2 failed with UNKNOWN_MEMBER: the chain has no member");
+    }
+
+    private static Action upgrade(String name) {
+        Action.Builder action = Action.newBuilder();
+        action.getScheduleUpgradeBuilder().setName(name).setProtocolVersion(2);
+        return action.build();
+    }
+
+    private static Action interval(int millis) {
+        Action.Builder action = Action.newBuilder();
+        action.getSetParametersBuilder().getParametersBuilder().setBlockIntervalMillis(millis);
+        return action.build();
+    }
+
+    private static ByteString quota(long maxKeys) {
+        return KvProto.Settings.newBuilder().setMaxKeys(maxKeys).build().toByteString();
+    }
+
+    private static Action settings(long maxKeys) {
+        Action.Builder action = Action.newBuilder();
+        action.getSetParametersBuilder().addSettingsBuilder().setModule("kv").setSettings(quota(maxKeys));
+        return action.build();
+    }
+
+    private static Action upgradeWithSettings() {
+        Action.Builder action = upgrade("kv-9").toBuilder();
+        action.getScheduleUpgradeBuilder()
+                .addModulesBuilder()
+                .setName("kv")
+                .setVersion(9)
+                .setSettings(quota(9));
+        return action.build();
+    }
+
+    /** A proposal that is built on the settings of now. */
+    private Proposal drafted(Action action) {
+        return SettingsBase.of(Json.parse(rpc.result("chain.parameters", "[]"), ChainParameters.class))
+                .stamp(owners.proposal(action));
+    }
+
+    /** Why the node refuses an approval, which {@code proposal.check} must have said beforehand. */
+    private String objection(DevelopmentKeys owner, long sequence, Proposal proposal) {
+        Objections checked = Json.parse(rpc.result("proposal.check", TestOwners.content(proposal)), ProposalCheck.class)
+                .objections();
+        int carried = rpc.node.submitted().size();
+        JsonNode error = rpc.error("member.submit", owners.approval(owner, sequence, proposal));
+        assertThat(error.at("/data/code").textValue()).isEqualTo("PROPOSAL_REFUSED");
+        assertThat(error.get("message").textValue()).isEqualTo(String.join("; also, ", checked.all()));
+        assertThat(rpc.node.submitted()).hasSize(carried);
+        return error.get("message").textValue();
+    }
+
+    static Stream<Arguments> failingActions() {
+        Action.Builder cancel = Action.newBuilder();
+        cancel.getCancelUpgradeBuilder().setName("other");
+        Action.Builder unknown = settings(1).toBuilder();
+        unknown.getSetParametersBuilder().getSettingsBuilder(0).setModule("none");
+        return Stream.of(
+                Arguments.of(upgrade("second"), "UPGRADE_PENDING: the upgrade first is scheduled"),
+                Arguments.of(cancel.build(), "NO_SUCH_UPGRADE"),
+                Arguments.of(unknown.build(), "INVALID_SETTINGS"),
+                Arguments.of(setStake("nobody", 5), "UNKNOWN_MEMBER"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("failingActions")
+    void aProposalThatWouldFailIsRefusedAtItsFirstApproval(Action action, String reason) {
+        execute(owners.proposal(upgrade("first")));
+
+        assertThat(objection(CHARLIE, 1, owners.proposal(setStake("alice", 5), action)))
+                .startsWith("action 2 would fail with " + reason);
+        assertThat(rpc.result("member.get", "['alice']").at("/member/stake").intValue())
+                .isOne();
+    }
+
+    static Stream<Arguments> conflicts() {
+        return Stream.of(
+                Arguments.of(settings(1), settings(2), "also sets the settings of module kv"),
+                Arguments.of(settings(1), upgradeWithSettings(), "also sets the settings of module kv"),
+                Arguments.of(interval(500), interval(600), "also sets block-interval"),
+                Arguments.of(setStake("bob", 2), setStake("bob", 3), "also sets the stake of bob"),
+                Arguments.of(upgrade("first"), upgrade("second"), "would fail with UPGRADE_PENDING"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("conflicts")
+    void ofTwoProposalsThatConflictOnlyOneGainsApprovals(Action first, Action second, String reason) {
+        Proposal earlier = drafted(first);
+        rpc.result("member.submit", owners.approval(ALICE, 1, earlier));
+        rpc.node.pass(Duration.ofSeconds(1));
+        Proposal later = drafted(second);
+
+        assertThat(objection(BOB, 1, later)).contains(Proposals.id(earlier).toHex(), reason);
+
+        rpc.result("member.submit", forced(owners.approval(BOB, 1, later)));
+        assertThat(objection(CHARLIE, 1, earlier)).contains(Proposals.id(later).toHex());
+        rpc.result("member.submit", owners.approval(CHARLIE, 1, later));
+        assertThat(stateOf(later).get("status").textValue()).isEqualTo("executed");
+    }
+
+    @Test
+    void anApprovalIsRefusedIfTheSettingsHaveChangedSinceTheProposalWasDrafted() {
+        List<Proposal> late = List.of(drafted(settings(2)), drafted(upgradeWithSettings()));
+
+        execute(drafted(settings(1)));
+
+        assertThat(late)
+                .allSatisfy(
+                        proposal -> assertThat(objection(CHARLIE, 1, proposal)).contains("may undo"));
+    }
+
+    @Test
+    void settingsThatAScheduledUpgradeWillReplaceAreRefused() {
+        execute(drafted(upgradeWithSettings()));
+
+        assertThat(objection(CHARLIE, 1, drafted(settings(1))))
+                .contains("upgrade kv-9 will replace the settings of module kv");
+    }
+
+    @Test
+    void aProposalThatCannotPassIsInNobodysWay() {
+        Proposal failing = owners.proposal(setStake("bob", 2), setStake("nobody", 2));
+        rpc.result("member.submit", forced(owners.approval(CHARLIE, 1, failing)));
+        rpc.result("member.submit", forced(owners.approval(CHARLIE, 2, owners.proposal(settings(1)))));
+
+        rpc.result("member.submit", owners.approval(ALICE, 1, owners.proposal(setStake("bob", 3))));
+        rpc.result("member.submit", owners.approval(ALICE, 2, drafted(settings(2))));
+
+        assertThat(rpc.result("proposal.list", "[]").get("total").intValue()).isEqualTo(4);
+    }
+
+    @Test
+    void onlyAWellFormedProposalIsChecked() {
+        assertThat(List.of("['ff']", TestOwners.content(owners.proposal(Action.getDefaultInstance()))))
+                .allSatisfy(content -> assertThat(rpc.error("proposal.check", content)
+                                .at("/data/parameter")
+                                .textValue())
+                        .isEqualTo("content"));
     }
 
     @Test

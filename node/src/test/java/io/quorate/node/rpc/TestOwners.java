@@ -49,6 +49,16 @@ record TestOwners(FakeNode node) {
                 + "']";
     }
 
+    /** The parameters of {@code proposal.check}. */
+    static String content(Proposal proposal) {
+        return "['" + hex(proposal.toByteString()) + "']";
+    }
+
+    /** The parameters of {@code member.submit}, with {@code force}. */
+    static String forced(String parameters) {
+        return parameters.replace("]", ",true]");
+    }
+
     private BlockTime inAnHour() {
         return new BlockTime(node.clock().millis()).plus(Duration.ofHours(1));
     }

@@ -10,6 +10,7 @@ import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
 import io.quorate.api.rpc.GovernanceAnswers.ModuleLine;
 import io.quorate.api.rpc.GovernanceAnswers.ParameterSet;
+import io.quorate.api.rpc.GovernanceAnswers.ProposalCheck;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalDetails;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalLine;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalList;
@@ -90,6 +91,26 @@ record GovernanceMethods(NodeService node, StateReads reads) {
         });
     }
 
+    @RpcFunction(value = "proposal.check", scope = Scope.READ, errors = ErrorCode.STALE)
+    @Doc("Tries a new or open proposal, and compares it with other changes. member.submit makes the same check.")
+    CompletableFuture<RpcAnswer<ProposalCheck>> check(
+            @Doc("an encoded quorate.governance.Proposal") @Values(max = Proposals.MAX_BYTES) Bytes content,
+            ReadOptions options,
+            Arguments call)
+            throws RpcException {
+        GovernanceProto.Proposal proposal = Arguments.valid("content", () -> {
+            GovernanceProto.Proposal decoded = Encoding.decodeStrictly(
+                    GovernanceProto.Proposal.getDefaultInstance(), ByteString.copyFrom(content.toBytes()));
+            Proposals.checkForm(decoded);
+            return decoded;
+        });
+        return reads.read(
+                options,
+                call.caller(),
+                (state, asOf) -> new ProposalCheck(
+                        ProposalObjections.of(node.chain(), state, asOf.timeMillis(), proposal), asOf));
+    }
+
     private ProposalReader reader(ReadableState state, AsOf asOf) throws RpcException {
         ValidatorSet set = reads.setAfter(asOf);
         return new ProposalReader(
@@ -153,13 +174,17 @@ record GovernanceMethods(NodeService node, StateReads reads) {
                                     .toList()),
                     Optional.of(pending)
                             .filter(GovernanceProto.Pending::hasParameters)
-                            .map(changes -> set(
-                                    configuration.nextParameters(),
-                                    modules.stream()
-                                            .map(spec -> module(schemas, spec, nextSettings(spec, changes)))
-                                            .toList())),
+                            .map(changes -> set(configuration.nextParameters(), nextModules(configuration, schemas))),
                     asOf);
         });
+    }
+
+    /** The modules with the settings that they will have in the next epoch. */
+    static List<ModuleLine> nextModules(Configuration configuration, ModuleSchemas schemas) {
+        GovernanceProto.Pending pending = configuration.pending();
+        return configuration.modules().stream()
+                .map(spec -> module(schemas, spec, nextSettings(spec, pending)))
+                .toList();
     }
 
     private static ByteString nextSettings(ModuleSpec spec, GovernanceProto.Pending pending) {

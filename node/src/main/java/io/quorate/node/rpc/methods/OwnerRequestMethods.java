@@ -12,6 +12,7 @@ import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
+import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.chain.proto.GovernanceProto.SignedOwnerRequest;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
@@ -23,11 +24,13 @@ import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Rejection;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -66,6 +69,8 @@ final class OwnerRequestMethods {
             @Doc("an encoded quorate.governance.OwnerRequest") @Values(max = MAX_REQUEST_BYTES) Bytes request,
             @Doc("the whole owner key") PublicKey ownerKey,
             @Doc("its signature of the request") Signature signature,
+            @Doc("submit an approval in spite of the objections of proposal.check") @Values(fallback = "false")
+                    boolean force,
             Arguments call)
             throws RpcException {
         SignedOwnerRequest signed = SignedOwnerRequest.newBuilder()
@@ -75,6 +80,9 @@ final class OwnerRequestMethods {
                 .build();
         OwnerRequest decoded = Arguments.valid("request", () -> OwnerRequests.decode(signed.getRequest()));
         check(signed, decoded);
+        if (!force && decoded.getActions(0).hasApprove()) {
+            requireNoObjection(decoded.getActions(0).getApprove());
+        }
         String member = decoded.getMember();
         if (!pending.add(member)) {
             throw RpcError.of(
@@ -109,9 +117,7 @@ final class OwnerRequestMethods {
                 .isPresent()) {
             submitter.requireHalfOfBudget("it carries no requests of other members: use another node");
         }
-        BlockTime nextBlock = BlockTime.max(
-                new BlockTime(Math.max(0, clock.millis())),
-                node.consensus().head().time());
+        BlockTime nextBlock = nextBlock();
         Optional<Rejection> rejection = node.chain().checkOwnerRequest(state, nextBlock, signed);
         if (rejection.isPresent()) {
             throw RpcError.of(ErrorCode.TRANSACTION_REFUSED, rejection.get().message())
@@ -123,6 +129,26 @@ final class OwnerRequestMethods {
                             ErrorCode.TRANSACTION_REFUSED,
                             "the request expires within " + MIN_LIFETIME.toSeconds() + " s: sign it again")
                     .with("code", GovernanceFailures.REQUEST_EXPIRED.code())
+                    .asException();
+        }
+    }
+
+    private BlockTime nextBlock() {
+        return BlockTime.max(
+                new BlockTime(Math.max(0, clock.millis())),
+                node.consensus().head().time());
+    }
+
+    /** Whatever was checked before the owner signed may have changed since. */
+    private void requireNoObjection(Proposal proposal) throws RpcException {
+        List<String> objections;
+        try (StateSnapshot state = node.blocks().snapshot()) {
+            objections = ProposalObjections.of(node.chain(), state, nextBlock(), proposal)
+                    .all();
+        }
+        if (!objections.isEmpty()) {
+            throw RpcError.of(ErrorCode.TRANSACTION_REFUSED, String.join("; also, ", objections))
+                    .with("code", "PROPOSAL_REFUSED")
                     .asException();
         }
     }

@@ -133,7 +133,8 @@ class HostileSequencesTest extends AttackFixture {
             ObjectNode parameters = Json.object()
                     .put("request", hex(carried.getRequest()))
                     .put("ownerKey", hex(carried.getOwnerKey()))
-                    .put("signature", hex(carried.getSignature()));
+                    .put("signature", hex(carried.getSignature()))
+                    .put("force", true);
             CompletableFuture<FinalTransaction> own =
                     alice.submit(signed(OwnerRequests.operation(request(sequence, brief.build()))));
             var unused = catchThrowable(() -> rpc.call("member.submit", parameters, Duration.ofSeconds(60)));

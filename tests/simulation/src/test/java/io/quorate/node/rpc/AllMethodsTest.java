@@ -93,6 +93,7 @@ class AllMethodsTest extends LedgerRpcFixture {
                 List.of("member.list", "[]"),
                 List.of("member.get", "['alice']"),
                 List.of("proposal.list", "[]"),
+                List.of("proposal.check", TestOwners.content(proposal)),
                 List.of("proposal.get", "['" + Proposals.id(proposal) + "']"),
                 List.of("chain.parameters", "[]"),
                 List.of("chain.upgrade", "[]"),

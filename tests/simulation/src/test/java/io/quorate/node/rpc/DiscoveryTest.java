@@ -84,6 +84,7 @@ class DiscoveryTest {
                             "member.submit",
                             "proposal.list",
                             "proposal.get",
+                            "proposal.check",
                             "chain.parameters",
                             "chain.upgrade",
                             "consensus.quorum",

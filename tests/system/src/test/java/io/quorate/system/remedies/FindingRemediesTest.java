@@ -168,7 +168,8 @@ class FindingRemediesTest {
         Machine machine = network.machine(2);
         List<String> open = new ArrayList<>();
         while (!machine.run("diagnose").out().contains("open proposals")) {
-            open.add(machine.succeed("proposal new --json --set-stake validator-2=" + (200 + open.size()) + AS_OWNER));
+            open.add(machine.succeed(
+                    "proposal new --json --force --set-stake validator-2=" + (200 + open.size()) + AS_OWNER));
         }
 
         String id = Rpc.JSON.readTree(open.get(0)).path("id").asText();

@@ -49,8 +49,8 @@ import picocli.CommandLine.Spec;
             "%nFor an own log, your node signs the change, and it applies at once. Entries keep the retention time under"
                     + " which they were appended, and not even the owner can delete them earlier.%n",
             "For a shared log, @NAME, this makes a proposal. The other members approve with quorate proposal approve, and"
-                    + " the change takes effect with the next epoch. If another proposal changes the module's settings"
-                    + " first, this one must be made again.%n"
+                    + " the change takes effect with the next epoch. It is refused while another proposal for the module's"
+                    + " settings is open.%n"
         },
         footer = {
             "",

@@ -37,6 +37,11 @@ record OwnLogChange(
         if (!node.printed(done, terminal)) {
             LogText.print(get(client, done.log()), terminal);
         }
+        // The chain replaces all terms, and has no condition on their revision.
+        if (done.revision() > before.revision().orElse(0L) + 1) {
+            throw OperatorException.failure("the change is made, but it has replaced another one that was made at the"
+                    + " same moment: check the terms with quorate log show " + done.log());
+        }
     }
 
     private static ListedLog get(RpcClient client, String log) throws InterruptedException {

@@ -14,7 +14,9 @@ import {
 import { checkSubject } from "#internal/approvals/opening";
 import { equal, MIB } from "#internal/bytes";
 import { messageOf } from "#internal/errors";
+import { quoted } from "#internal/quoted";
 import { EXPORT_LINE, requireLogName } from "#internal/receipt/range";
+import { ANSWERS, type ClaimSubject } from "./answer.js";
 import { requireEmpty } from "./export.js";
 import type { RangeDemand } from "./range.js";
 
@@ -22,14 +24,27 @@ export const HELP = `Verify a receipt offline against the genesis file, as quora
 
 Usage: node quorate-verify.mjs RECEIPT --chain GENESIS [OPTIONS]
 
-Exit status 0 if it is proven, 1 if not, 2 on a usage error. A receipt of approvals
-requires --policy, --request and the artifact's --file. The command then verifies the
-approvers' own signatures and prints a row for each vote, and the status is 0 only
-if the request is approved. For a file of quorate log export, the command prints each
-entry once it is proven, and the verdict last.
+Exit status 0 if the file is genuine and its answer is yes, or that of --expect. It is 3
+for a genuine receipt with another answer, 1 for a file that is not genuine or is not
+about what the options name, and 2 on a usage error.
+
+A receipt of approvals requires --policy, --request and the artifact's --file. The command
+then verifies the approvers' own signatures and prints a row for each vote, and the status
+is 1 unless the request is approved. For a file of quorate log export, the command prints
+each entry once it is proven, and the verdict last.
 
   --chain GENESIS             The chain's genesis file.
   --trusted HEIGHT:ID         A block that is known to be final: proofs must start from it.
+  --key KEY                   Require a proof about the key with this full name.
+  --table MODULE/TABLE        The table that contains --key. Default: the key-value store.
+  --tx ID                     Require a proof about the transaction with this id.
+  --expiry TIME               With --tx: the expiry that was signed, in UTC or in
+                              milliseconds since 1970. --expect absent requires it.
+  --decision TOPIC            Require a proof about the decision with this full topic.
+  --expect ANSWER             Accept only this answer about the named subject. An entry is
+                              present or absent; a transaction succeeded, failed, refused
+                              or absent; a decision decided, decided:VALUE, open, undecided
+                              or absent. Default: the first of each.
   --log LOG                   Require a proof about the log with this full name.
   --from INDEX                With --log: require this entry.
   --to INDEX                  With --log: require this entry, and all from --from on.
@@ -39,9 +54,11 @@ entry once it is proven, and the verdict last.
   --path PATH                 An artifact, named by its relative path, or a directory,
                               which stands for all files below it. May be repeated.
   --subject NAME=sha256:HEX   An artifact that is not a file here. May be repeated.
-  --max-age TIME              Accept only a receipt that is at most this old, such as 10m.
+  --max-age TIME              Accept only a receipt that is at most this old, because it
+                              cannot show a later withdrawal. Default: 5m.
   --at TIME                   For an audit: check the validity at this time, such as
-                              2027-03-01T00:00:00Z. Withdrawals and thefts always apply.
+                              2027-03-01T00:00:00Z. The default of --max-age then counts
+                              from it. Withdrawals and thefts always apply.
   --accept-older-versions     Accept an approval under a version before the pin.
   --export DIR                Write the statements, their signatures and an
                               allowed_signers file to this new directory.
@@ -62,11 +79,15 @@ export interface Options {
   pin?: Pin;
   json: boolean;
   range?: RangeDemand;
+  subject?: ClaimSubject;
+  /** The value of --expect. */
+  expected?: string;
   approval?: { query: ApprovalQuery; exportDirectory?: string };
 }
 
 const UNIT_MILLIS: Record<string, bigint> = { ms: 1n, s: 1000n, m: 60_000n, h: 3_600_000n, d: 86_400_000n };
 const REPEATABLE = ["file", "path", "subject"];
+const QUESTIONS = ["key", "tx", "decision", "log", "policy"];
 const NEED_POLICY = [...REPEATABLE, "max-age", "at", "accept-older-versions", "export"];
 
 function parse(args: string[]) {
@@ -79,6 +100,12 @@ function parse(args: string[]) {
     options: {
       chain: text,
       trusted: text,
+      key: text,
+      table: text,
+      tx: text,
+      expiry: text,
+      decision: text,
+      expect: text,
       log: text,
       from: text,
       to: text,
@@ -114,13 +141,14 @@ export async function readOptions(args: string[]): Promise<Options | undefined> 
     throw new Error("--policy and --request must be used together");
   const needless = policy === undefined && given.names.find((name) => NEED_POLICY.includes(name));
   if (needless) throw new Error(`--${needless} requires --policy`);
-  const range = await readRangeDemand(given);
+  checkQuestion(given);
+  const [range, subject, expected] = [await readRangeDemand(given), readClaimSubject(given), given.expect];
   const genesis = await explained(`--chain ${chain}`, async () => parseGenesis(await read(chain, 8 * MIB)));
   const pin = trusted === undefined ? undefined : await explained("--trusted", () => parsePin(trusted));
   const file = positionals[0]!;
   const exportedLog = policy === undefined && (await explained(file, () => isExportedLog(file))) ? file : undefined;
   const receipt = exportedLog ? new Uint8Array() : await explained(file, () => read(file, 10 * MIB));
-  const options = { genesis, receipt, exportedLog, pin, range, json: given.json ?? false };
+  const options = { genesis, receipt, exportedLog, pin, range, subject, expected, json: given.json ?? false };
   if (policy === undefined || request === undefined) return options;
 
   if (!/^[0-9a-f]{64}$/i.test(policy)) throw new Error("--policy: expected a pin, which has 64 hexadecimal digits");
@@ -130,10 +158,39 @@ export async function readOptions(args: string[]): Promise<Options | undefined> 
     request,
     subjects: await readSubjects(given),
     maxAgeMillis: parseMaxAge(given["max-age"]),
-    atMillis: parseTime(given.at),
+    atMillis: parseTime("--at", given.at),
     acceptOlderVersions: given["accept-older-versions"],
   };
   return { ...options, approval: { query, exportDirectory: given.export } };
+}
+
+function checkQuestion({ names, expect, expiry }: ReturnType<typeof parse>): void {
+  const questions = QUESTIONS.filter((question) => names.some((name) => name === question));
+  if (questions.length > 1) throw new Error(`--${questions.join(" and --")} cannot be used together`);
+  if (expect === undefined) return;
+  // Anybody can prove that something else is absent, or make another transaction fail.
+  const [question] = questions;
+  if (!question) throw new Error("--expect requires the subject of the receipt, such as --key KEY or --tx ID");
+  const possible = ANSWERS[question];
+  if (!possible) throw new Error(`--expect cannot be used with --${question}`);
+  if (!possible.includes(expect.replace(/^decided:.*/s, "decided"))) {
+    throw new Error(`--expect ${quoted(expect)}: the possible answers are ${possible.join(", ")}`);
+  }
+  // With another expiry, absence can be proven of a transaction that did execute.
+  if (question === "tx" && expect === "absent" && expiry === undefined) {
+    throw new Error("--expect absent requires the transaction's signed --expiry");
+  }
+}
+
+function readClaimSubject({ key, table, tx, expiry, decision }: ReturnType<typeof parse>): ClaimSubject | undefined {
+  if (table !== undefined && key === undefined) throw new Error("--table requires --key");
+  if (expiry !== undefined && tx === undefined) throw new Error("--expiry requires --tx");
+  if (key !== undefined) return { kind: table ?? "key", name: key };
+  if (decision !== undefined) return { kind: "decision", name: decision };
+  if (tx === undefined) return undefined;
+  if (!/^[0-9a-f]{64}$/i.test(tx)) throw new Error("--tx: expected 64 hexadecimal digits");
+  const expiryMillis = expiry && /^\d{1,19}$/.test(expiry) ? BigInt(expiry) : parseTime("--expiry", expiry);
+  return { transaction: tx.toLowerCase(), expiryMillis };
 }
 
 async function readRangeDemand(given: ReturnType<typeof parse>): Promise<RangeDemand | undefined> {
@@ -143,7 +200,6 @@ async function readRangeDemand(given: ReturnType<typeof parse>): Promise<RangeDe
     if (from || to) throw new Error("--from and --to require --log");
     return undefined;
   }
-  if (given.policy !== undefined) throw new Error("--log and --policy cannot be used together");
   await explained("--log", () => requireLogName(log));
   if (from && to && to < from) throw new Error(`--to must be at least ${from}`);
   return { log, from, to };
@@ -236,12 +292,12 @@ function parseMaxAge(text?: string): bigint | undefined {
   return BigInt(number) * UNIT_MILLIS[unit]!;
 }
 
-function parseTime(text?: string): bigint | undefined {
+function parseTime(option: string, text?: string): bigint | undefined {
   if (text === undefined) return undefined;
   const date = new Date(text);
   // Date takes February 30 for a day in March.
   if (date.toJSON() !== text.replace(/(:\d\d)Z$/, "$1.000Z")) {
-    throw new Error("--at: expected a time in UTC, such as 2027-03-01T00:00:00Z");
+    throw new Error(`${option}: expected a time in UTC, such as 2027-03-01T00:00:00Z`);
   }
   return BigInt(date.getTime());
 }

@@ -12,9 +12,20 @@ export interface RangeDemand {
   to?: bigint;
 }
 
-export function checkDemand({ log, from, to }: RangeDemand, range: LogRange | undefined): void {
+export function checkDemand(
+  { log, from, to }: RangeDemand,
+  range: LogRange | undefined,
+  expectsAbsence: boolean,
+): void {
   check("claim", range, "the receipt is genuine, but it is not about a log");
   check("claim", range.log === log, `the receipt is genuine, but it is of the log ${range.log}, and not of ${log}`);
+  if (expectsAbsence) {
+    // Anybody can drop the entries of a receipt, so only the end of the log shows that one is absent.
+    const index = from ?? to ?? 1n;
+    const problem = `the log does not end before entry ${index}: its newest is ${range.newest}`;
+    check("claim", range.entries.length > 0 || range.newest < index, `the receipt is genuine, but ${problem}`);
+    return;
+  }
   for (const wanted of [from, to]) {
     const isMet = wanted === undefined || range.entries.some(({ index }) => index === wanted);
     check("claim", isMet, `the receipt is genuine, but it lacks entry ${wanted}: it proves ${provenPart(range)}`);

@@ -20,6 +20,7 @@ import { formatTime } from "#internal/approvals/text";
 import { messageOf } from "#internal/errors";
 import { printable, quoted } from "#internal/quoted";
 import { readRange } from "#internal/receipt/range";
+import { answerOf, checkSubject, differenceFrom } from "./answer.js";
 import { contentReport } from "./content.js";
 import { exportStatements } from "./export.js";
 import { HELP, readOptions, type Options } from "./options.js";
@@ -27,20 +28,22 @@ import { checkDemand, entryJson, entryRow, exportText, rangeReport, rangeText } 
 import { asOf, blockJson, claimText, details, row, votesJson } from "./report.js";
 
 interface Report {
-  passed: boolean;
+  status: number;
   lines: string[];
   json: JsonObject;
   /** With --json, standard output holds only the JSON, and these lines go to standard error. */
   exported?: string[];
 }
 
+const OTHER_ANSWER = 3;
 const UNPINNED =
   "note: no trusted block given: verification assumes that no quorum of past consensus keys was ever compromised; name a known block with --trusted HEIGHT:ID";
 
-function checkReceipt({ genesis, receipt, pin, range: demand }: Options): Report {
+function checkReceipt({ genesis, receipt, pin, range: demand, subject, expected }: Options): Report {
   const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
   const range = readRange(claim, block.chain);
-  if (demand) checkDemand(demand, range);
+  if (demand) checkDemand(demand, range, expected === "absent");
+  if (subject) checkSubject(subject, claim);
   if (claim.kind === "entries" && claim.entries.some(({ kind }) => kind.startsWith("approvals/"))) {
     // The receipt of a rejected request is as genuine as that of an approved one.
     throw new Error("this is a receipt of approvals: say what must be approved with --policy PIN and --request NAME");
@@ -51,20 +54,27 @@ function checkReceipt({ genesis, receipt, pin, range: demand }: Options): Report
   if (claim.kind === "entry" && claim.entry.kind === "decision" && claim.entry.value) {
     lines.push("note: this is no approval: the opener chose the rules, and the votes are only the validators' word");
   }
+  const answer = answerOf(claim, block, range);
+  const difference = differenceFrom(expected, answer);
   return {
-    passed: true,
-    lines: pin ? lines : [...lines, UNPINNED],
-    json: { ...blockJson(block, !!pin), statement, ...content.json },
+    status: difference ? OTHER_ANSWER : 0,
+    lines: [...lines, ...(pin ? [] : [UNPINNED]), ...(difference ? [`NO: ${difference}`] : [])],
+    json: { ...blockJson(block, !!pin), statement, ...content.json, answer: answer.word },
   };
 }
 
 /** Prints each entry once it is proven, so the verdict comes last. */
-async function checkExportedLog({ genesis, pin, range: demand, json }: Options, file: string): Promise<Report> {
+async function checkExportedLog(options: Options, file: string): Promise<Report> {
+  const { genesis, pin, range: demand, subject, expected, json } = options;
+  // Otherwise the file's author could choose a question that is easier to answer.
+  if (subject || expected !== undefined) {
+    throw new ReceiptRefusedError("form", "this is an exported log, which cannot answer what the options ask");
+  }
   const onEntry = (entry: LogEntry) => console.log(printable(json ? stringifyJson(entryJson(entry)) : entryRow(entry)));
   const { block, ...whole } = await verifyExport(genesis, createReadStream(file), { log: demand?.log, pin, onEntry });
   const statement = `${exportText(whole, demand)}; that includes all that it had ${asOf(block)}`;
   return {
-    passed: true,
+    status: 0,
     lines: [`proven: ${statement}`, ...(pin ? [] : [UNPINNED])],
     json: { ...blockJson(block, !!pin), statement, ...whole },
   };
@@ -80,14 +90,11 @@ function checkApproval(
   const shown = result.cause ? result.shown : result;
   const verdict = headline(query, result);
   return {
-    passed: approved,
+    status: approved ? 0 : 1,
     lines: [
       verdict,
       ...(shown ? details(shown, query.subjects ?? []) : []),
       row("receipt", asOf(block)),
-      ...(approved && query.maxAgeMillis === undefined
-        ? ["note: the receipt cannot show a withdrawal after its block; limit its age with --max-age"]
-        : []),
       ...(pin ? [] : [UNPINNED]),
     ],
     json: {
@@ -105,8 +112,9 @@ function checkApproval(
   };
 }
 
-function headline({ request, subjects = [], atMillis }: ApprovalQuery, result: ApprovalResult): string {
-  if (result.cause) return `NOT APPROVED (${result.cause}): ${result.reason}${remedy(result.cause, subjects.length)}`;
+function headline(query: ApprovalQuery, result: ApprovalResult): string {
+  const { request, subjects = [], atMillis } = query;
+  if (result.cause) return `NOT APPROVED (${result.cause}): ${result.reason}${remedy(result.cause, query)}`;
   const { name, number } = idOf(result.attempt.opening);
   const attempt = quoted(request) + (number > 1 ? ` (attempt ${number})` : "");
   const audit = atMillis === undefined ? "" : auditRemark(result.votes, BigInt(atMillis));
@@ -125,10 +133,14 @@ function auditRemark(votes: readonly JudgedVote[], atMillis: bigint): string {
   return ` (its validity was checked at ${formatTime(atMillis)}, not now${remark})`;
 }
 
-function remedy(cause: Cause, subjects: number): string {
+function remedy(cause: Cause, { subjects = [], maxAgeMillis }: ApprovalQuery): string {
+  if (cause === "age" && maxAgeMillis === undefined)
+    return "; quorate verify accepts an older one with --max-age, or for an audit with --at";
   if (cause === "older_version")
     return ": have it renewed with quorate request --renew, or pass --accept-older-versions";
-  return cause === "other_subjects" && subjects === 0 ? ": name the artifact with --file, --path or --subject" : "";
+  return cause === "other_subjects" && subjects.length === 0
+    ? ": name the artifact with --file, --path or --subject"
+    : "";
 }
 
 async function check(options: Options): Promise<Report> {
@@ -139,9 +151,9 @@ async function check(options: Options): Promise<Report> {
     if (!(error instanceof ReceiptRefusedError)) throw error;
     const { check, reason } = error;
     const json = { proven: false, check, reason };
-    if (!options.approval) return { passed: false, lines: [`REFUSED at check ${check}: ${reason}`], json };
+    if (!options.approval) return { status: 1, lines: [`REFUSED at check ${check}: ${reason}`], json };
     const verdict = `NOT APPROVED (${check}): the receipt proves nothing: ${reason}`;
-    return { passed: false, lines: [verdict], json: { approved: false, verdict, ...json } };
+    return { status: 1, lines: [verdict], json: { approved: false, verdict, ...json } };
   }
 }
 
@@ -151,13 +163,13 @@ async function main(): Promise<number> {
     console.log(HELP);
     return 0;
   }
-  const { passed, lines, json, exported } = await check(options);
+  const { status, lines, json, exported } = await check(options);
   for (const line of options.json ? [stringifyJson(json)] : lines) console.log(printable(line));
   for (const line of exported ?? []) (options.json ? console.error : console.log)(printable(line));
   if (!exported && options.approval?.exportDirectory !== undefined) {
     console.error("quorate-verify: nothing was exported, because the receipt shows no authentic attempt");
   }
-  return passed ? 0 : 1;
+  return status;
 }
 
 process.exitCode = await main().catch((error) => {

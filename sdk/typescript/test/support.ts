@@ -86,7 +86,8 @@ export function queryOf(given: Case): ApprovalQuery {
     request: given.request!,
     subjects: given.subjects!.map(({ name, sha256 }) => ({ name, sha256: fromHex(sha256) })),
     nowMillis: BigInt(given.nowMillis!),
-    maxAgeMillis: optionalBigInt(given.maxAgeMillis),
+    // Without a maximum age, the specification accepts any.
+    maxAgeMillis: optionalBigInt(given.maxAgeMillis) ?? 2n ** 63n - 1n,
     atMillis: optionalBigInt(given.atMillis),
     acceptOlderVersions: given.acceptOlderVersions,
   };

@@ -26,6 +26,7 @@ import { formatTime } from "./text.js";
 import { verdictOf, type Verdict } from "./verdict.js";
 
 const MAX_CLOCK_LEAD_MILLIS = 60_000n;
+const DEFAULT_MAX_AGE_MILLIS = 300_000n;
 
 /** What a caller wants to be approved. **Take none of it from the receipt.** */
 export interface ApprovalQuery {
@@ -35,7 +36,10 @@ export interface ApprovalQuery {
   readonly request: string;
   /** The artifacts that you are about to use, with digests that you computed. A request with subjects needs at least one. */
   readonly subjects?: readonly Subject[];
-  /** How old the receipt's block may be. It bounds how long a withdrawal can stay hidden. */
+  /**
+   * How old the receipt's block may be. It bounds how long a withdrawal can stay hidden.
+   * Default: five minutes, counted from `atMillis` if that has passed.
+   */
   readonly maxAgeMillis?: bigint;
   /** For an audit: the time at which the approval must have been valid. Withdrawals and thefts apply at any such time. */
   readonly atMillis?: bigint;
@@ -104,7 +108,7 @@ export function verifyRequest(
   trusted?: Pin,
 ): ApprovalResult {
   requireQuery(query);
-  const { maxAgeMillis, nowMillis = BigInt(Date.now()) } = query;
+  const { nowMillis = BigInt(Date.now()) } = query;
   const { block, claim } = verifyAnyReceipt(genesis, receipt, trusted);
   const refused = (refusal: Refusal) => ({ ...refusal, approved: false as const, block });
   if (claim.kind !== "entries") return refused({ cause: "invalid", reason: "the receipt is not that of a request" });
@@ -119,7 +123,7 @@ export function verifyRequest(
     });
   }
   // Whatever an old receipt shows may have changed since, so its age comes before all that it shows.
-  const age = maxAgeMillis === undefined ? undefined : wrongAge(block, nowMillis, maxAgeMillis);
+  const age = wrongAge(block, nowMillis, query);
   if (age) return refused({ cause: "age", reason: age, shown: "cause" in finding ? finding.shown : finding });
   return "cause" in finding ? refused(finding) : { ...finding, approved: finding.status === "APPROVED", block };
 }
@@ -199,9 +203,17 @@ function subjectDifference(given: readonly Subject[], requested: readonly Subjec
   return undefined;
 }
 
-function wrongAge({ timeMillis }: Header, now: bigint, maxAge: bigint): string | undefined {
+function wrongAge(
+  { timeMillis }: Header,
+  now: bigint,
+  { maxAgeMillis, atMillis = now }: ApprovalQuery,
+): string | undefined {
   const receipt = `the receipt is of ${formatTime(timeMillis)}`;
-  if (now - timeMillis > maxAge) return `${receipt}, which is more than ${maxAge / 1000n} s ago: fetch a new one`;
+  const maxAge = maxAgeMillis ?? DEFAULT_MAX_AGE_MILLIS;
+  const isAudited = maxAgeMillis === undefined && atMillis < now;
+  if ((isAudited ? atMillis : now) - timeMillis > maxAge) {
+    return `${receipt}, which is more than ${maxAge / 1000n} s ${isAudited ? "before the audited time" : "ago"}: fetch a new one`;
+  }
   if (timeMillis - now > MAX_CLOCK_LEAD_MILLIS) return `${receipt}, which is in the future: check this machine's clock`;
   return undefined;
 }

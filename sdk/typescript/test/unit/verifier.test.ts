@@ -38,7 +38,7 @@ function verify(name: string, options: string) {
   writeFileSync(join(cwd, "app.tar.gz"), "version 1.4.0");
   const line = `verify.mjs receipt --chain genesis.json ${options}`.replace(
     "POLICY",
-    `--policy ${given.policy} --request ${given.request}`,
+    `--policy ${given.policy} --request ${given.request}${options.includes("--max-age") ? "" : " --max-age 36500d"}`,
   );
   return { cwd, ...spawnSync(process.execPath, line.trim().split(" "), { cwd, encoding: "utf8" }) };
 }

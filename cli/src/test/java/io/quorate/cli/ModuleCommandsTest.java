@@ -128,7 +128,8 @@ class ModuleCommandsTest {
         output("call counter 'd' RPC");
         output("receipt --table counter/counts --key d --out DIR/present RPC");
 
-        assertThat(output("verify DIR/absent.receipt CHAIN")).contains("there is no counter/counts \"d\"");
+        assertThat(output("verify DIR/absent.receipt CHAIN --table counter/counts --key d --expect absent"))
+                .contains("there is no counter/counts \"d\"");
         assertThat(output("verify DIR/present CHAIN")).contains("counter/counts \"d\" is \"1\"");
         assertThat(error("receipt --table counter/count --key d RPC")).contains("did you mean \"counter/counts\"");
         assertThat(error("receipt --table counter/counts RPC")).contains("--key");

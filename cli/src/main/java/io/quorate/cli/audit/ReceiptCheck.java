@@ -1,12 +1,15 @@
 package io.quorate.cli.audit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.text.Quoted;
 import io.quorate.cli.options.ExtendedCommand;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.TrustedBlock;
+import io.quorate.protocol.types.Receipt;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -28,6 +31,12 @@ public interface ReceiptCheck {
         return Optional.empty();
     }
 
+    /** Refuses a value of {@code --expect} that is no answer to the {@link #question}, which was given. */
+    default void checkExpected(String expected) {
+        throw OperatorException.usage(
+                "--expect cannot be used with " + question().orElseThrow());
+    }
+
     /**
      * If the options ask more than whether the receipt is genuine, verifies it, and prints the answer.
      *
@@ -47,12 +56,38 @@ public interface ReceiptCheck {
         return OptionalInt.empty();
     }
 
-    /** Refuses a genuine receipt for which exit status 0 would mislead. */
-    default void admit(Outcome.Proven proven) {}
+    /** Refuses a genuine receipt that is about something else than the options say. */
+    default void admit(Outcome.Proven proven, boolean expectsAbsence) {}
+
+    /** What the receipt says, if it is of this application and that is more than whether its entries exist. */
+    default Optional<Answer> answer(Outcome.Proven proven) {
+        return Optional.empty();
+    }
 
     /** Prints details below the line that says what is proven. */
     default void print(Outcome.Proven proven, Terminal terminal) {}
 
     /** Adds those details to the result of {@code --json}. */
     default void describe(Outcome.Proven proven, ObjectNode result) {}
+
+    /** For {@link #checkExpected}. */
+    static void requireOneOf(String expected, List<Answer> possible) {
+        List<String> words = possible.stream().map(Answer::word).toList();
+        if (!words.contains(expected)) {
+            throw OperatorException.usage(
+                    "--expect " + Quoted.of(expected) + ": the possible answers are " + String.join(", ", words));
+        }
+    }
+
+    /** For {@link #admit}: requires a proof of this entry, or of its absence. */
+    static void requireEntry(Outcome.Proven proven, String kind, String name) {
+        String problem = "the receipt is genuine, but it is not about the " + kind + " " + Quoted.of(name);
+        if (!(proven.claim() instanceof Receipt.Entry entry)) {
+            throw OperatorException.failure(problem);
+        }
+        if (!entry.kind().equals(kind) || !entry.name().equals(name)) {
+            throw OperatorException.failure(
+                    problem + ": it is about the " + entry.kind() + " " + Quoted.of(entry.name()));
+        }
+    }
 }

@@ -145,9 +145,12 @@ public final class ReceiptCommand implements Callable<Integer> {
             if (key.isPresent()) {
                 return table.isPresent() ? new About.TableEntry(table.get(), key.get()) : new About.Key(key.get());
             }
-            String id = transaction.orElse("");
+            return new About.OfTransaction(transactionId(transaction.orElse("")), expiry.map(Selection::time));
+        }
+
+        static TransactionId transactionId(String id) {
             try {
-                return new About.OfTransaction(new TransactionId(Hash.fromHex(id)), expiry.map(Selection::time));
+                return new TransactionId(Hash.fromHex(id));
             } catch (IllegalArgumentException e) {
                 throw OperatorException.usage("--tx " + id + ": expected 64 hexadecimal digits");
             }
@@ -220,12 +223,13 @@ public final class ReceiptCommand implements Callable<Integer> {
         requireTrusted(trustedBlock.stream().allMatch(block -> block.isIn(receipt)));
         chosen.forEach(kind -> kind.requireComplete(receipt.claim()));
         write(StoredForms.encode(receipt));
+        String options = chosen.isEmpty() ? "" : chosen.get(0).verifyOptions();
         if (out.isPresent() && receipt.claim() instanceof Receipt.Unexecuted unexecuted) {
-            terminal.print("no transaction with this id and expiry "
-                    + Instant.ofEpochMilli(unexecuted.expiry().millis()) + " was executed");
+            Instant expiry = Instant.ofEpochMilli(unexecuted.expiry().millis());
+            terminal.print("no transaction with this id and expiry " + expiry + " was executed");
+            options = " --tx " + unexecuted.id() + " --expiry " + expiry + " --expect absent";
         }
-        printAdvice(
-                receipt.proven().height(), chosen.isEmpty() ? "" : chosen.get(0).verifyOptions(), trustedBlock);
+        printAdvice(receipt.proven().height(), options, trustedBlock);
         return 0;
     }
 

@@ -18,18 +18,30 @@ import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
+import java.util.Optional;
 
 /** Prints what {@code quorate verify} found out about a receipt. Of a refused one it prints no content. */
 public record ReceiptReport(
         Genesis genesis, ModuleSchemas schemas, Terminal terminal, boolean json, List<ReceiptCheck> checks) {
     private static final Columns FIELDS = new Columns("%-13s %s");
 
-    void print(Outcome outcome) {
+    void print(Outcome.Unproven refused) {
         if (json) {
-            terminal.print(Json.printableIndented(described(outcome)));
-            return;
+            terminal.print(Json.printableIndented(described(refused)));
+        } else {
+            terminal.show("REFUSED at check " + refused.check().id() + ": " + refused.reason()
+                    + ReceiptTrust.advice(refused));
         }
-        show(outcome);
+    }
+
+    /** Prints what a receipt proves, and why that is not the expected answer, if it is not. */
+    void print(Outcome.Proven proven, Answer answer, Optional<String> difference) {
+        if (json) {
+            terminal.print(Json.printableIndented(described(proven).put("answer", answer.word())));
+        } else {
+            show(proven);
+            difference.ifPresent(reason -> terminal.show("NO: " + reason));
+        }
     }
 
     /** Prints what the verified proof of a block says. */
@@ -49,13 +61,7 @@ public record ReceiptReport(
         terminal.print(Json.printableIndented(putTrust(result, pinned)));
     }
 
-    private void show(Outcome outcome) {
-        if (outcome instanceof Outcome.Unproven refused) {
-            terminal.show("REFUSED at check " + refused.check().id() + ": " + refused.reason()
-                    + ReceiptTrust.advice(refused));
-            return;
-        }
-        Outcome.Proven proven = (Outcome.Proven) outcome;
+    private void show(Outcome.Proven proven) {
         terminal.print("proven: " + ReceiptSummary.of(proven, schemas));
         if (proven.claim() instanceof Receipt.Execution execution) {
             printContent(execution);

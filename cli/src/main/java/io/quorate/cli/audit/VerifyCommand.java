@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,18 +33,27 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify",
         header = "Verify a receipt offline against the genesis file, or a node's database and journal.",
-        description = "%nPrints what is proven, or which check failed. Exit status 0 if it is proven, 1 if not, 2 on a"
-                + " usage error."
+        description = "%nPrints what is proven, or which check failed. A genuine receipt may be about anything, so name"
+                + " its subject, as for quorate receipt."
                 + " To decode an entry or a call of a module that an upgrade added or changed, pass its jar"
                 + " with --module.%n",
+        exitCodeListHeading = "%nExit status:%n",
+        exitCodeList = {
+            "0:The file is genuine, and its answer is yes, or that of --expect.",
+            "1:The file is not genuine, or is not about what the options name.",
+            VerifyCommand.OTHER_ANSWER + ":The receipt is genuine, but its answer is no, or not that of --expect."
+        },
         sortOptions = false,
         footer = {
             "",
             "Examples:",
-            "  quorate verify colour.receipt --chain genesis.json",
+            "  quorate verify colour.receipt --chain genesis.json --key acme/colour",
+            "  quorate verify write.receipt --chain genesis.json --tx ID --expect failed",
             "  quorate verify --base-path /var/lib/quorate --chain genesis.json"
         })
 public final class VerifyCommand implements Callable<Integer> {
+    static final int OTHER_ANSWER = 3;
+
     /** Java checks about as many signatures as fit into this length in the time that the native library takes to load. */
     private static final int SMALL_BYTES = 32 << 10;
 
@@ -67,6 +77,13 @@ public final class VerifyCommand implements Callable<Integer> {
             description = "The chain's genesis file, or the name of a development chain.")
     private String chain = "";
 
+    @Option(
+            names = "--expect",
+            paramLabel = "ANSWER",
+            description = "Accept only this answer about the named subject: present or absent for an entry, and"
+                    + " succeeded, failed, refused or absent for a transaction. Default: present or succeeded.")
+    private Optional<String> expected = Optional.empty();
+
     @Mixin
     private final TrustedOption trusted = new TrustedOption();
 
@@ -78,7 +95,8 @@ public final class VerifyCommand implements Callable<Integer> {
 
     public VerifyCommand(Terminal terminal, List<ReceiptCheck> checks) {
         this.terminal = terminal;
-        this.checks = checks;
+        this.checks =
+                Stream.concat(Stream.of(new SubjectCheck()), checks.stream()).toList();
     }
 
     /** The command with the options and help of the applications. */
@@ -92,12 +110,7 @@ public final class VerifyCommand implements Callable<Integer> {
             throw OperatorException.usage("verify: specify either a receipt file or --base-path DIR");
         }
         checks.forEach(check -> check.checkOptions(file.isPresent()));
-        List<String> questions =
-                checks.stream().flatMap(check -> check.question().stream()).toList();
-        if (questions.size() > 1) {
-            throw OperatorException.usage(
-                    "a file proves one thing: give only one of " + String.join(" and ", questions));
-        }
+        Optional<ReceiptCheck> asking = asking();
         if (file.filter(VerifyCommand::isSmall).isEmpty()) {
             CorrettoProvider.enable();
         }
@@ -115,25 +128,58 @@ public final class VerifyCommand implements Callable<Integer> {
         }
         // Options decide before the file's format does, or its author could choose a question that is easier to answer.
         for (ReceiptCheck check : checks) {
-            OptionalInt status = check.judgeFile(file.orElseThrow(), trustedBlock, report);
+            boolean mayAnswer = expected.isEmpty() && asking.orElse(check).equals(check);
+            OptionalInt status =
+                    mayAnswer ? check.judgeFile(file.orElseThrow(), trustedBlock, report) : OptionalInt.empty();
             if (status.isPresent()) {
                 return status.getAsInt();
             }
         }
         byte[] content = bytes(file.orElseThrow());
         if (BlockReceipt.begins(content)) {
-            if (!questions.isEmpty()) {
-                throw OperatorException.failure(
-                        "the file is at most the receipt of a block, which cannot answer " + questions.get(0));
+            if (asking.isPresent()) {
+                throw OperatorException.failure("the file is at most the receipt of a block, which cannot answer "
+                        + asking.get().question().orElseThrow());
             }
             return BlockReceipt.verify(content, trustedBlock, report) ? 0 : 1;
         }
         Outcome outcome = new OfflineVerifier(genesis).verify(content, trustedBlock);
-        if (outcome instanceof Outcome.Proven proven) {
-            checks.forEach(check -> check.admit(proven));
+        if (outcome instanceof Outcome.Unproven refused) {
+            report.print(refused);
+            return 1;
         }
-        report.print(outcome);
-        return outcome instanceof Outcome.Proven ? 0 : 1;
+        return answer((Outcome.Proven) outcome, report);
+    }
+
+    /** The check whose options name the subject, if any do. */
+    private Optional<ReceiptCheck> asking() {
+        List<String> questions =
+                checks.stream().flatMap(check -> check.question().stream()).toList();
+        if (questions.size() > 1) {
+            throw OperatorException.usage(
+                    "a file proves one thing: give only one of " + String.join(" and ", questions));
+        }
+        if (basePath.isPresent() && !questions.isEmpty()) {
+            throw OperatorException.usage(questions.get(0) + " requires a receipt file, not --base-path");
+        }
+        Optional<ReceiptCheck> asking =
+                checks.stream().filter(check -> check.question().isPresent()).findFirst();
+        // Anybody can prove that something else is absent, or make another transaction fail.
+        expected.ifPresent(word -> asking.orElseThrow(() -> OperatorException.usage(
+                        "--expect requires the subject of the receipt, such as --key KEY or --tx ID"))
+                .checkExpected(word));
+        return asking;
+    }
+
+    private int answer(Outcome.Proven proven, ReceiptReport report) {
+        checks.forEach(check -> check.admit(proven, expected.equals(Optional.of(Answer.ABSENT.word()))));
+        Answer answer = checks.stream()
+                .flatMap(check -> check.answer(proven).stream())
+                .findFirst()
+                .orElseGet(() -> Answer.of(proven.claim(), report.schemas()));
+        Optional<String> difference = answer.differenceFrom(expected);
+        report.print(proven, answer, difference);
+        return difference.isEmpty() ? 0 : OTHER_ANSWER;
     }
 
     /** The length of a pipe is unknown. */

@@ -19,12 +19,17 @@ public abstract class ClientCommand<T extends Record> implements Callable<Intege
 
     protected abstract void show(T answer, Terminal terminal);
 
+    /** The exit status, once the answer is printed. */
+    protected int exitStatus(T answer) {
+        return 0;
+    }
+
     @Override
     public final Integer call() throws InterruptedException {
         T answer = execute(node.client(), terminal);
         if (!node.printed(answer, terminal)) {
             show(answer, terminal);
         }
-        return 0;
+        return exitStatus(answer);
     }
 }

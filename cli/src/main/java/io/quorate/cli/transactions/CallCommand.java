@@ -4,17 +4,22 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.protobuf.Message;
+import io.quorate.api.application.Applications;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ModuleNames;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.api.rpc.ModuleAnswers;
 import io.quorate.chain.ModuleSchemas;
+import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
+import io.quorate.cli.audit.Answer;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DataStreams;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.errors.OperatorException;
+import io.quorate.protocol.types.TransactionResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +37,11 @@ import picocli.CommandLine.Parameters;
             "%nThe command needs no jar. With --key-file, also pass --chain: otherwise the node is trusted to describe"
                     + " the module's messages. Names in a message are not completed, so write MEMBER/NAME.%n"
         },
+        exitCodeListHeading = "%nExit status:%n",
+        exitCodeList = {
+            "0:Every call succeeded.",
+            CallCommand.REFUSED + ":A module refused a call, as its result shows. The other calls took effect."
+        },
         sortOptions = false,
         footer = {
             "",
@@ -41,6 +51,8 @@ import picocli.CommandLine.Parameters;
             "  quorate call kv '{\"delete\": {\"key\": \"acme/a\"}}' kv '{\"delete\": {\"key\": \"acme/b\"}}' --key-file me.json"
         })
 public final class CallCommand extends ClientCommand<ModuleAnswers.Called> {
+    static final int REFUSED = 3;
+
     /** No node accepts a longer request. */
     private static final int MAX_MESSAGE_BYTES = 1 << 20;
 
@@ -137,7 +149,39 @@ public final class CallCommand extends ClientCommand<ModuleAnswers.Called> {
     @Override
     protected void show(ModuleAnswers.Called answer, Terminal terminal) {
         terminal.show("final in block " + answer.height() + ": transaction " + answer.txId());
-        Iterable<JsonNode> results = isSingle() ? List.of(answer.result()) : answer.result();
-        results.forEach(result -> terminal.show(Json.printable(result)));
+        results(answer).forEach(result -> terminal.show(Json.printable(result)));
+    }
+
+    private List<JsonNode> results(ModuleAnswers.Called answer) {
+        return isSingle()
+                ? List.of(answer.result())
+                : answer.result().valueStream().toList();
+    }
+
+    @Override
+    protected int exitStatus(ModuleAnswers.Called answer) {
+        ModuleSchemas builtIn = Applications.modules().schemas();
+        List<JsonNode> results = results(answer);
+        List<byte[]> encoded = new ArrayList<>();
+        for (int index = 0; index < results.size(); index++) {
+            JsonNode result = results.get(index);
+            builtIn.find(words.get(2 * index))
+                    .flatMap(schema -> encode(schema, result))
+                    .ifPresent(encoded::add);
+        }
+        return Answer.of(new TransactionResult.Ok(answer.txId(), encoded), builtIn)
+                        .isYes()
+                ? 0
+                : REFUSED;
+    }
+
+    /** Empty if the result does not fit, as that of a jar which has the name of a built-in module. */
+    private static Optional<byte[]> encode(ModuleSchema<?, ?, ?, ?> schema, JsonNode result) {
+        try {
+            return Optional.of(Result.of(schema.name(), ProtoJson.parse(schema.result(), result))
+                    .encode());
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 }

@@ -1,9 +1,11 @@
 package io.quorate.cli.transactions;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.application.Applications;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.HistoryJson.TransactionDetails;
 import io.quorate.api.text.Durations;
+import io.quorate.cli.audit.Answer;
 import io.quorate.cli.audit.ReceiptCommand;
 import io.quorate.cli.blocks.ListTransactionsCommand;
 import io.quorate.cli.blocks.TransactionText;
@@ -37,10 +39,11 @@ import picocli.CommandLine.Parameters;
         header = "Show a transaction's status, calls and results, or list transactions.",
         exitCodeListHeading = "%nExit status:%n",
         exitCodeList = {
-            "0:Executed, successfully or not.",
+            "0:Executed, and it succeeded.",
             "3:Pending.",
             "4:Expired; only then is it safe to retry the command that sent it.",
-            "5:Unknown."
+            "5:Unknown, or executed in a block that the node has pruned.",
+            TxCommand.UNSUCCESSFUL + ":Executed, but it failed, or a module refused one of its calls."
         },
         sortOptions = false,
         footer = {
@@ -51,6 +54,8 @@ import picocli.CommandLine.Parameters;
             "  quorate tx list --member alice"
         })
 public final class TxCommand implements Callable<Integer>, CommandGroup {
+    static final int UNSUCCESSFUL = 6;
+
     private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
     private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
@@ -92,7 +97,7 @@ public final class TxCommand implements Callable<Integer>, CommandGroup {
     }
 
     private enum Status {
-        EXECUTED(0, "its block is pruned; an archive node has its result"),
+        EXECUTED(5, "its block is pruned; an archive node has its result"),
         PENDING(3, "the transaction is not final yet, and may execute until its expiry"),
         EXPIRED(4, "the transaction was not executed, and never will be"),
         UNKNOWN(5, "the transaction may have executed; to tell, a node needs its --expiry and the blocks of that time");
@@ -152,6 +157,9 @@ public final class TxCommand implements Callable<Integer>, CommandGroup {
                 terminal.show(TransactionText.field("id", transaction.toString()));
             }
             details.ifPresent(known -> TransactionText.lines(known).forEach(terminal::print));
+        }
+        if (found instanceof Submission.Final done) {
+            return Answer.of(done.result(), Applications.modules().schemas()).isYes() ? 0 : UNSUCCESSFUL;
         }
         return Status.of(found).exitStatus;
     }

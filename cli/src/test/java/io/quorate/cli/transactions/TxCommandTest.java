@@ -53,6 +53,14 @@ class TxCommandTest {
     }
 
     @Test
+    void aTransactionWhoseResultIsPrunedIsNotReportedAsASuccess() throws IOException {
+        CommandResult shown = awaitWith(status("EXECUTED"));
+
+        assertThat(shown.out()).as(shown.err()).startsWith("EXECUTED: its block is pruned");
+        assertThat(shown.status()).isEqualTo(5);
+    }
+
+    @Test
     void aRefusalEndsTheWaitOnlyBeforeTheFirstAnswer() throws IOException {
         assertThat(awaitWith(PAGE, status("EXPIRED")).err()).contains("HTTP 404");
         CommandResult waited = awaitWith(status("PENDING"), PAGE, STALE, status("EXPIRED"));

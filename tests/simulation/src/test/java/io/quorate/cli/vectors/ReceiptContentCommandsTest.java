@@ -11,6 +11,7 @@ import io.quorate.cli.CommandResult;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -42,7 +43,8 @@ class ReceiptContentCommandsTest {
         Files.write(file(), StoredForms.encode(receipt));
         CommandResult result = CommandResult.of(
                 "verify", file().toString(), "--chain=../../docs/spec/vectors/genesis/basic.json", "--json=" + json);
-        assertThat(result.status()).as(result.toString()).isZero();
+        boolean failed = ((Receipt.Execution) receipt.claim()).result() instanceof TransactionResult.Failed;
+        assertThat(result.status()).as(result.toString()).isEqualTo(failed ? 3 : 0);
         return result.out();
     }
 
@@ -124,7 +126,8 @@ class ReceiptContentCommandsTest {
         assertThat(json.path("sender").asText()).isEqualTo(sender);
         assertThat(json.at("/calls/0/call/put/value").asText()).isEqualTo("3432");
         assertThat(verify(vector("content: a transaction that failed"), false))
-                .containsPattern("call 1 .*\ncall 2 .*\n +failure .*no call took effect");
+                .containsPattern("call 1 .*\ncall 2 .*\n +failure .*no call took effect")
+                .contains("\nNO: the receipt is genuine, but its answer is \"failed\"");
     }
 
     @Test

@@ -118,7 +118,8 @@ public final class Vectors {
                         .map(subject -> Subjects.of(text(subject, "name"), Hash.fromHex(text(subject, "sha256"))))
                         .toList(),
                 Instant.ofEpochMilli(vector.required("nowMillis").asLong()),
-                Optional.ofNullable(vector.get("maxAgeMillis")).map(age -> Duration.ofMillis(age.asLong())),
+                // Without a maximum age, the specification accepts any.
+                Optional.of(Duration.ofMillis(vector.path("maxAgeMillis").asLong(Long.MAX_VALUE))),
                 Optional.ofNullable(vector.get("atMillis")).map(time -> Instant.ofEpochMilli(time.asLong())),
                 vector.path("acceptOlderVersions").asBoolean());
     }

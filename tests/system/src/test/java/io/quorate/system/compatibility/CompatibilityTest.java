@@ -158,7 +158,8 @@ class CompatibilityTest {
     private void assertApproved(String receipt, String request) throws IOException {
         assertThat(Cli.succeed(
                         directory,
-                        "verify DIR/" + receipt + policy() + " --file DIR/app.bin --request " + request + CHAIN))
+                        "verify DIR/" + receipt + policy() + " --max-age 36500d --file DIR/app.bin --request " + request
+                                + CHAIN))
                 .startsWith("APPROVED");
     }
 

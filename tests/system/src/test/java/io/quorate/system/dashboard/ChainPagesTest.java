@@ -132,8 +132,12 @@ class ChainPagesTest {
     }
 
     private String output(String line) {
+        return output(line, 0);
+    }
+
+    private String output(String line, int status) {
         CommandResult result = CommandResult.of((line + " --rpc " + alice.rpcUrl()).split(" ", -1));
-        assertThat(result.status()).as("%s", result).isZero();
+        assertThat(result.status()).as("%s", result).isEqualTo(status);
         return result.out();
     }
 
@@ -158,14 +162,16 @@ class ChainPagesTest {
         Path file = directory.resolve("tx.receipt");
         Map.of(conflict, "rejected (conflict)", unmet, "rejected (unmet)", repeated, "repeated", mixed, MIXED)
                 .forEach((sent, outcome) -> {
-                    assertThat(output("tx " + id(sent))).startsWith("EXECUTED: " + outcome + " in block ");
+                    assertThat(output("tx " + id(sent), outcome.equals("repeated") ? 0 : 6))
+                            .startsWith("EXECUTED: " + outcome + " in block ");
                     String row = id(sent) + "  alice  log.append  " + outcome + "\n";
                     assertThat(output("tx list --module log")).contains(row);
                     assertThat(output("block " + sent.height())).contains(row);
                     output("receipt --result-only --tx " + id(sent) + " --out " + file);
                     assertThat(verify(file).out()).contains("was executed: " + outcome + ", as of");
                 });
-        assertThat(output("tx " + id(conflict))).contains("Nothing was appended: entry 1 has this id with other data.");
+        assertThat(output("tx " + id(conflict), 6))
+                .contains("Nothing was appended: entry 1 has this id with other data.");
         assertThat(output("tx " + id(texts)))
                 .startsWith("EXECUTED: succeeded in block ")
                 .contains("\"data\":\"0xff\"", "\"data\":{\"hex\":\"ff\"}");

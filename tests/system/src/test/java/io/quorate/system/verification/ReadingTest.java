@@ -257,7 +257,9 @@ class ReadingTest {
         FinalTransaction failed = cluster.node("alice")
                 .submit(KvCalls.deleteIfEqual("alice/first", Bytes.ofText("other")))
                 .get();
-        assertThat(output("tx " + failed.result().transaction()))
+        CommandResult shown = run("tx " + failed.result().transaction());
+        assertThat(shown.status()).isEqualTo(6);
+        assertThat(shown.out())
                 .startsWith("EXECUTED: failed with ")
                 .contains("member        alice", "kv.delete {", "call 1 failed");
     }

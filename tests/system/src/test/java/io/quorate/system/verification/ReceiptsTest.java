@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -75,8 +76,10 @@ class ReceiptsTest {
         return CommandResult.of(verification(directory, more).toArray(String[]::new));
     }
 
-    private static JsonNode verified(Path directory) throws Exception {
-        CommandResult result = verify(directory, "--json");
+    private static JsonNode verified(Path directory, String... question) throws Exception {
+        CommandResult result = verify(
+                directory,
+                Stream.concat(Stream.of("--json"), Stream.of(question)).toArray(String[]::new));
         assertThat(result.status()).as(result.toString()).isZero();
         assertThat(result.err()).isEmpty();
         return Rpc.JSON.readTree(result.out());
@@ -118,7 +121,7 @@ class ReceiptsTest {
     void theAbsenceOfADecisionIsProven(@TempDir Path directory) throws Exception {
         receipt(directory, "--decision", "nobody asked");
 
-        JsonNode proven = verified(directory);
+        JsonNode proven = verified(directory, "--decision=nobody asked", "--expect=absent");
 
         assertThat(proven.path("present").asBoolean(true)).isFalse();
         assertThat(proven.path("name").asText()).isEqualTo("nobody asked");
@@ -143,7 +146,7 @@ class ReceiptsTest {
                 other,
                 "--expiry",
                 Instant.ofEpochMilli(expiry).toString());
-        JsonNode proven = verified(directory);
+        JsonNode proven = verified(directory, "--tx=" + other, "--expiry=" + expiry, "--expect=absent");
 
         assertThat(proven.path("kind").asText()).isEqualTo("transaction");
         assertThat(proven.path("name").asText()).isEqualTo(other);

@@ -23,7 +23,7 @@ import java.util.Optional;
  * receipts are refused without an exception. Thread-safe.
  */
 public final class ApprovalReceipts {
-    /** How far a block's time may lie ahead of the caller's clock, if the receipt's age matters. */
+    /** How far a block's time may lie ahead of the caller's clock. */
     private static final Duration MAX_CLOCK_LEAD = Duration.ofMinutes(1);
 
     private final OfflineVerifier receipts;
@@ -73,7 +73,7 @@ public final class ApprovalReceipts {
             return result;
         }
         // Whatever an old receipt shows may have changed since, so its age comes before all that it shows.
-        Optional<String> age = query.maxAge().flatMap(limit -> wrongAge(proof.under(), query.now(), limit));
+        Optional<String> age = wrongAge(proof.under(), query);
         return age.isPresent() ? new ApprovalResult.Refused(proof, Cause.AGE, age.get(), result.shown()) : result;
     }
 
@@ -92,14 +92,16 @@ public final class ApprovalReceipts {
         return new ApprovalResult.Judged(proof, found.attempt(), found.verdict());
     }
 
-    private static Optional<String> wrongAge(BlockHeader block, Instant now, Duration maxAge) {
+    private static Optional<String> wrongAge(BlockHeader block, ApprovalQuery query) {
         Instant time = Instant.ofEpochMilli(block.time().millis());
-        Duration age = Duration.between(time, now);
-        if (age.compareTo(maxAge) > 0) {
+        Duration maxAge = query.maxAge().orElse(ApprovalQuery.DEFAULT_MAX_AGE);
+        Optional<Instant> audited =
+                query.auditTime().filter(audit -> query.maxAge().isEmpty() && audit.isBefore(query.now()));
+        if (Duration.between(time, audited.orElse(query.now())).compareTo(maxAge) > 0) {
             return Optional.of("the receipt is of " + time + ", which is more than " + maxAge.toSeconds()
-                    + " s ago: fetch a new one");
+                    + (audited.isPresent() ? " s before the audited time" : " s ago") + ": fetch a new one");
         }
-        if (age.negated().compareTo(MAX_CLOCK_LEAD) > 0) {
+        if (Duration.between(query.now(), time).compareTo(MAX_CLOCK_LEAD) > 0) {
             return Optional.of("the receipt is of " + time + ", which is in the future: check this machine's clock");
         }
         return Optional.empty();

@@ -54,7 +54,7 @@ final class ApprovalGate implements GateCondition {
             throws InterruptedException {
         ReceiptTrust trust = given.orElseThrow(() ->
                 OperatorException.usage("--policy requires --chain: without the genesis nothing can be verified"));
-        Supplier<ApprovalQuery> queries = query.read(gate.name(), Optional.of(ReceiptTrust.RECENT));
+        Supplier<ApprovalQuery> queries = query.read(gate.name());
         ApprovalWatch watch = new ApprovalWatch(gate.client(limit), trust, queries);
         Optional<String> unfinished = new Polling(Polling.Clock.SYSTEM, gate::progress).until(limit, watch);
         Optional<ApprovalReport> report = watch.latest().map(ApprovalWatch.Seen::report);

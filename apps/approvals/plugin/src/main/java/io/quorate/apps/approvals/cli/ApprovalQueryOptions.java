@@ -27,7 +27,7 @@ final class ApprovalQueryOptions {
             names = "--max-age",
             paramLabel = "TIME",
             description =
-                    "Accept only a receipt that is at most this old, such as 10m. An older one could hide that a vote was withdrawn since.")
+                    "Accept only a receipt that is at most this old, because it cannot show a later withdrawal. Default: 5m.")
     private Optional<String> maxAge = Optional.empty();
 
     @Option(
@@ -46,12 +46,11 @@ final class ApprovalQueryOptions {
     }
 
     /** Hashes the files once. The result gives the query at the time of each call. */
-    Supplier<ApprovalQuery> read(String name, Optional<Duration> defaultMaxAge) {
+    Supplier<ApprovalQuery> read(String name) {
         Hash pin = policy.pin();
         var unused = requireName(name);
-        Optional<Duration> age = maxAge.map(text ->
-                        OperatorException.check("--max-age: \"" + text + "\" ", () -> Durations.parseWithDays(text)))
-                .or(() -> defaultMaxAge);
+        Optional<Duration> age = maxAge.map(
+                text -> OperatorException.check("--max-age: \"" + text + "\" ", () -> Durations.parseWithDays(text)));
         List<Subject> given = subjects.read();
         return () -> new ApprovalQuery(pin, name, given, Instant.now(), age, Optional.empty(), acceptsOlderVersions);
     }

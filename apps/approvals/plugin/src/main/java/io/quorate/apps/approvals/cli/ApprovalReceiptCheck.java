@@ -27,6 +27,7 @@ import picocli.CommandLine.Option;
         description = "A receipt of approvals requires --policy, --request and the artifact's --file."
                 + " The command then verifies the signatures of the approvers and of each amendment since the pin,"
                 + " and the status is 0 only if the request is approved.%n",
+        exitCodeList = "1:With --request: also if the request is not approved.",
         footer =
                 "  quorate verify approval.receipt --chain genesis.json --policy PIN --request release-7 --file app.tar.gz")
 final class ApprovalReceiptCheck implements ReceiptCheck {
@@ -43,7 +44,7 @@ final class ApprovalReceiptCheck implements ReceiptCheck {
             names = "--at",
             paramLabel = "TIME",
             description =
-                    "For an audit: check the approval's validity at this time, such as 2027-03-01T12:00:00Z, instead of now. Withdrawals and thefts always apply.")
+                    "For an audit: check the approval's validity at this time, such as 2027-03-01T12:00:00Z, instead of now. The default of --max-age then counts from it. Withdrawals and thefts always apply.")
     private Optional<String> auditTime = Optional.empty();
 
     @Option(
@@ -57,9 +58,6 @@ final class ApprovalReceiptCheck implements ReceiptCheck {
     public void checkOptions(boolean hasReceipt) {
         if (request.isEmpty() && (query.hasDemands() || auditTime.isPresent() || export.isPresent())) {
             throw OperatorException.usage("to check an approval, name its request with --request NAME");
-        }
-        if (!hasReceipt && request.isPresent()) {
-            throw OperatorException.usage("--request requires a receipt file, not --base-path");
         }
     }
 
@@ -82,7 +80,7 @@ final class ApprovalReceiptCheck implements ReceiptCheck {
     }
 
     @Override
-    public void admit(Outcome.Proven proven) {
+    public void admit(Outcome.Proven proven, boolean expectsAbsence) {
         if (isOfApprovals(proven.claim())) {
             // The receipt of a rejected request is as genuine as that of an approved one.
             throw OperatorException.usage(
@@ -98,7 +96,7 @@ final class ApprovalReceiptCheck implements ReceiptCheck {
     private int checkApproval(ApprovalReceipts receipts, String name, Supplier<byte[]> receipt, ReceiptReport report) {
         Optional<SignatureExport> files = export.map(SignatureExport::new);
         files.ifPresent(SignatureExport::requireEmpty);
-        ApprovalQuery asked = query.read(name, Optional.empty()).get();
+        ApprovalQuery asked = query.read(name).get();
         if (auditTime.isPresent()) {
             asked = asked.validAt(timestamp(auditTime.get()));
         }
@@ -140,10 +138,6 @@ final class ApprovalReceiptCheck implements ReceiptCheck {
         approval.printDetails(terminal);
         if (approval.outcome() instanceof Outcome.Proven proven) {
             terminal.print("receipt    " + ReceiptSummary.of(proven, report.schemas()));
-            if (approval.result().isApproved() && approval.query().maxAge().isEmpty()) {
-                terminal.print(
-                        "note: the receipt cannot show a withdrawal or a theft after its block; limit its age with --max-age");
-            }
             report.printAssumptions(proven);
         }
     }

@@ -67,7 +67,11 @@ record ApprovalReport(ApprovalResult result, ApprovalQuery query) {
             case OLDER_VERSION -> ": have it renewed with quorate request --renew, or pass --accept-older-versions";
             case OTHER_SUBJECTS ->
                 query.subjects().isEmpty() ? ": name the artifact with --file, --path or --subject" : "";
-            case INVALID, AGE, UNKNOWN_PIN, NOT_REQUESTED -> "";
+            case AGE ->
+                query.maxAge().isEmpty()
+                        ? "; quorate verify accepts an older one with --max-age, or for an audit with --at"
+                        : "";
+            case INVALID, UNKNOWN_PIN, NOT_REQUESTED -> "";
         };
     }
 

@@ -5,6 +5,7 @@ import io.quorate.api.json.Json;
 import io.quorate.apps.log.client.ExportFile;
 import io.quorate.apps.log.client.LogEntry;
 import io.quorate.apps.log.client.LogRange;
+import io.quorate.cli.audit.Answer;
 import io.quorate.cli.audit.ReceiptCheck;
 import io.quorate.cli.audit.ReceiptReport;
 import io.quorate.cli.terminal.Columns;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
@@ -53,9 +55,6 @@ final class LogReceiptCheck implements ReceiptCheck {
         if (log.isEmpty() && (from.isPresent() || to.isPresent())) {
             throw OperatorException.usage("--from and --to require --log");
         }
-        if (log.isPresent() && !hasReceipt) {
-            throw OperatorException.usage("--log requires a receipt file");
-        }
         var unused = OperatorException.check("--log: ", () -> log.map(LogNames::require));
         from.ifPresent(index -> LogCommand.requirePositive("--from", index));
         if (to.isPresent() && to.get() < from.orElse(1L)) {
@@ -66,6 +65,11 @@ final class LogReceiptCheck implements ReceiptCheck {
     @Override
     public Optional<String> question() {
         return log.map(given -> "--log");
+    }
+
+    @Override
+    public void checkExpected(String expected) {
+        ReceiptCheck.requireOneOf(expected, List.of(Answer.PRESENT, Answer.ABSENT));
     }
 
     @Override
@@ -84,7 +88,7 @@ final class LogReceiptCheck implements ReceiptCheck {
     }
 
     @Override
-    public void admit(Outcome.Proven proven) {
+    public void admit(Outcome.Proven proven, boolean expectsAbsence) {
         if (log.isEmpty()) {
             return;
         }
@@ -92,23 +96,42 @@ final class LogReceiptCheck implements ReceiptCheck {
                 .orElseThrow(() -> OperatorException.failure("the receipt is genuine, but it is not about a log"));
         long first =
                 range.entries().stream().mapToLong(LogEntry::index).findFirst().orElse(1);
-        unmetDemand(range.log(), first, first + range.entries().size() - 1).ifPresent(problem -> {
-            throw OperatorException.failure("the receipt is genuine, but " + problem);
-        });
+        Optional<String> problem = expectsAbsence
+                ? otherLog(range.log()).or(() -> unprovenAbsence(range))
+                : unmetDemand(range.log(), first, first + range.entries().size() - 1);
+        if (problem.isPresent()) {
+            throw OperatorException.failure("the receipt is genuine, but " + problem.get());
+        }
+    }
+
+    @Override
+    public Optional<Answer> answer(Outcome.Proven proven) {
+        return LogRange.of(proven.claim()).map(range -> range.entries().isEmpty() ? Answer.ABSENT : Answer.PRESENT);
+    }
+
+    /** Anybody can drop the entries of a receipt, so only the end of the log shows that one is absent. */
+    private Optional<String> unprovenAbsence(LogRange range) {
+        long index = from.or(() -> to).orElse(1L);
+        return range.entries().isEmpty() && range.newest() >= index
+                ? Optional.of("the log does not end before entry " + index + ": its newest is " + range.newest())
+                : Optional.empty();
+    }
+
+    private Optional<String> otherLog(String name) {
+        return log.filter(wanted -> !wanted.equals(name))
+                .map(wanted -> "it is of the log " + name + ", and not of " + wanted);
     }
 
     /** Says why these entries are not those that the options demand. */
     private Optional<String> unmetDemand(String name, long first, long last) {
-        if (!log.orElse(name).equals(name)) {
-            return Optional.of("it is of the log " + name + ", and not of " + log.orElseThrow());
-        }
-        return Stream.concat(from.stream(), to.stream())
-                .filter(index -> index < first || index > last)
-                .findFirst()
-                .map(index -> "it lacks entry " + index + " of " + name + ": "
-                        + (last < first
-                                ? "it has no entries"
-                                : index < first ? "it begins at " + first : "it ends at " + last));
+        return otherLog(name)
+                .or(() -> Stream.concat(from.stream(), to.stream())
+                        .filter(index -> index < first || index > last)
+                        .findFirst()
+                        .map(index -> "it lacks entry " + index + " of " + name + ": "
+                                + (last < first
+                                        ? "it has no entries"
+                                        : index < first ? "it begins at " + first : "it ends at " + last)));
     }
 
     @Override

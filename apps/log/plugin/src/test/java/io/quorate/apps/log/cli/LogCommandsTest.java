@@ -326,6 +326,21 @@ class LogCommandsTest {
         run(0, "verify DIR/by-id CHAIN --log alice/found --from 3");
     }
 
+    @Test
+    void aRejectedAppendIsNoSuccessForAnyCommand() {
+        String call = "call log {\"append\":{\"log\":\"alice/called\",\"id\":\"a\",\"data\":\"%s\"}} --json";
+        run(0, call.formatted("01"));
+        run(0, "tx " + entry(call.formatted("01")).path("txId").asText());
+
+        CommandResult rejected = CommandResult.of(words(call.formatted("02")));
+
+        assertThat(rejected.status()).isEqualTo(3);
+        String id = Json.read(rejected.out().getBytes(UTF_8)).path("txId").asText();
+        run(6, "tx " + id);
+        run(0, "receipt --out DIR/rejected --tx " + id);
+        run(3, "verify DIR/rejected CHAIN");
+    }
+
     private JsonNode entry(String line) {
         return Json.read(run(0, line).getBytes(UTF_8));
     }

@@ -16,6 +16,7 @@ public final class TypeScriptPackage {
                 + " --exclude=sdk/typescript/{node_modules,build,dist}"
                 + " {node,apps/*/plugin}/src/main/resources apps/*/core/src/main/proto"
                 + " dist/src/apps/resources/META-INF/quorate/chain-ids.properties sdk/input-cases.json"
+                + " tests/simulation/src/test/resources/verify"
                 + " sdk/typescript tests/client-benchmark docs config/chains */src/main/proto .editorconfig) | tar -x");
     }
 

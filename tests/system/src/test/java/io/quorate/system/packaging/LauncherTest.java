@@ -315,11 +315,61 @@ class LauncherTest {
 
     @Test
     void launcherAddsNoGarbageCollectorIfThePlatformChoseOne() throws Exception {
-        assertThat(shell("JAVA_TOOL_OPTIONS=-XX:+UseG1GC $0 status").out())
+        assertThat(shell("JAVA_TOOL_OPTIONS=-XX:+UseG1GC $0 node").out())
                 .contains("Main")
                 .doesNotContain("SerialGC");
-        assertThat(shell("JAVA_TOOL_OPTIONS=-XX:+UseGCOverheadLimit $0 status").out())
+        assertThat(shell("JAVA_TOOL_OPTIONS=-XX:+UseGCOverheadLimit $0 node").out())
                 .contains("SerialGC");
+    }
+
+    /** Runs the launcher with a node's options in all four variables, and returns the arguments and environment of Java. */
+    private String inANodesEnvironment(String words) throws IOException, InterruptedException {
+        program(home.resolve("java/bin/java"), "echo \"$@\"; env | grep JAVA_ | grep -v JAVA_HOME");
+        return shell("""
+                        node='-Xlog:gc -Xms512m -Xmx100m -Dcom.sun.management.jmxremote.port=9010 -javaagent:a.jar -XX:+UseG1GC'
+                        export QUORATE_JAVA_OPTS=$node JAVA_TOOL_OPTIONS=$node JDK_JAVA_OPTIONS=$node _JAVA_OPTIONS=$node
+                        QUORATE_CLIENT_JAVA_OPTS=-Xss2m $0\s""" + words).out();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "kv get a",
+                "--version",
+                "node --help",
+                "--print-config",
+                "signer show",
+                "abci -h",
+                "devnet",
+                "bench"
+            })
+    void aCommandGetsItsOwnOptionsAndNoneOfADaemon(String words) throws Exception {
+        assertThat(inANodesEnvironment(words))
+                .contains("-XX:+UseSerialGC", "-Xss2m -cp")
+                .doesNotContain("-Xlog:gc", "-Xms512m", "-Xmx100m", "jmxremote", "javaagent", "G1", "JAVA_");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--alice", "node", "signer run", "abci"})
+    void aDaemonGetsItsOwnOptionsAndNoneOfACommand(String words) throws Exception {
+        assertThat(inANodesEnvironment(words))
+                .contains("a.jar -XX:+UseG1GC -cp", "JAVA_TOOL_OPTIONS=-Xlog:gc", "JDK_JAVA_OPTIONS=-Xlog:gc")
+                .doesNotContain("-Xss2m");
+    }
+
+    @Test
+    void aCommandKeepsALargerHeapAndSystemPropertiesButGetsNoPasswordAsAnArgument() throws Exception {
+        program(home.resolve("java/bin/java"), "echo \"$@\"; echo \"$JAVA_TOOL_OPTIONS\"");
+
+        List<String> lines = shell("""
+                        export JAVA_TOOL_OPTIONS='-Xlog:gc -Djavax.net.ssl.trustStorePassword="a -Xb" -XX:OnError="c -Dd"'
+                        QUORATE_JAVA_OPTS='-Xms1g -Xmx2g -Djava.io.tmpdir=/t -Xmx1500m' $0 verify
+                        """).out().lines().toList();
+
+        assertThat(lines.get(0))
+                .contains("-Xmx2g -Djava.io.tmpdir=/t -Xmx1500m -cp")
+                .doesNotContain("-Xms1g", "Password");
+        assertThat(lines.get(1)).isEqualToIgnoringWhitespace("-Djavax.net.ssl.trustStorePassword=\"a -Xb\"");
     }
 
     @Test
@@ -454,7 +504,7 @@ class LauncherTest {
         Programs.Ran ran = shell("""
                 cd ${0%/*}/.. && mkdir -p 'my apps/lib' && cp -r bin config dist-1.jar 'my apps' &&
                 touch ./-Xlog:gc.log 'my apps/lib/bcprov-1.jar' && ln -s 'my apps/bin/quorate' link &&
-                QUORATE_JAVA_OPTS=' -Xlog:gc*  -Dd' ./link kv '' '* \\n'
+                QUORATE_CLIENT_JAVA_OPTS=' -Xlog:gc*  -Dd' ./link kv '' '* \\n'
                 """);
 
         assertThat(ran.out().replace(home.toRealPath().toString(), ""))
@@ -488,6 +538,7 @@ class LauncherTest {
         sighupEndsNeitherTheLauncherNorJavaOfADaemon("node", 0);
         theClassArchiveOfThePackageIsCreatedWithoutANode();
         argumentsOptionsAndPathsReachJavaUnchanged();
+        aCommandKeepsALargerHeapAndSystemPropertiesButGetsNoPasswordAsAnArgument();
         aJavaWithoutAReleaseFileIsAskedForItsVersion();
     }
 

@@ -80,7 +80,7 @@ class DebianPackageTest {
                 "",
                 List.of(
                         "/usr/bin/env",
-                        "QUORATE_JAVA_OPTS=-Xlog:class+load::none",
+                        "QUORATE_CLIENT_JAVA_OPTS=-Xlog:class+load::none",
                         quorate,
                         "key",
                         "inspect",

@@ -3,20 +3,25 @@ package io.quorate.node.rpc;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.QuotedName;
+import io.quorate.chain.ChainFailures;
 import io.quorate.node.metrics.RpcMetrics;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.port.StorageException;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,6 +38,12 @@ public final class JsonRpc {
 
     /** Errors echo the id and are sent even when no memory is left for responses, so an id must be short. */
     private static final int MAX_ID_BYTES = 128;
+
+    /** The scopes of the methods that the node may sign with the key of an instance. */
+    private static final Set<Scope> AS_INSTANCE = EnumSet.of(Scope.VOTE, Scope.WRITE, Scope.APPEND, Scope.CALL);
+
+    /** Enough for a call during which its instance gets two new keys. */
+    private static final int MAX_REPEATS = 2;
 
     private final Map<String, RpcMethod> methods = new TreeMap<>();
     private final int maxBatch;
@@ -77,10 +88,10 @@ public final class JsonRpc {
 
     /** The same, but if there is a refusal, it answers every call, and none is run. */
     public CompletableFuture<Optional<byte[]>> answer(byte[] body, Caller caller, Optional<RpcError> refusal) {
-        return parseBody(body, request -> new Body(caller, refusal).start(request));
+        return parseBody(body, request -> new Body(caller, refusal).start(request, body));
     }
 
-    /** The calls of one body, which start in their order. Used by one thread at a time. */
+    /** The calls of one body, which start in their order. One thread at a time starts them. */
     private final class Body {
         private final Caller caller;
         private final Optional<RpcError> refusal;
@@ -98,10 +109,10 @@ public final class JsonRpc {
             this.limit = new ResponseLimit(caller);
         }
 
-        CompletableFuture<Optional<byte[]>> start(JsonNode request) {
+        CompletableFuture<Optional<byte[]>> start(JsonNode request, byte[] json) {
             if (!request.isArray()) {
                 try {
-                    return runOne(request, limit, this::execute);
+                    return runOne(request, limit, runner(json));
                 } finally {
                     batch.started();
                 }
@@ -111,12 +122,31 @@ public final class JsonRpc {
             return started.thenCompose(all -> joined(responses));
         }
 
-        private CompletableFuture<RpcAnswer<JsonNode>> execute(String method, JsonNode params) {
-            return refusal.map(JsonRpc::failed).orElseGet(() -> run(method, params, caller, batch));
+        private Runner runner(byte[] call) {
+            return (method, params) -> refusal.map(JsonRpc::failed)
+                    .orElseGet(() -> withNewKey(run(method, params, caller, batch), method, call, MAX_REPEATS));
+        }
+
+        /**
+         * Runs a call again if its instance's key was revoked while it waited, as when the instance gets other prefixes. Its
+         * transaction had no effect. All checks are repeated, so the call succeeds only if the token and the new key allow it.
+         */
+        private CompletableFuture<RpcAnswer<JsonNode>> withNewKey(
+                CompletableFuture<RpcAnswer<JsonNode>> attempt, String method, byte[] call, int repeats) {
+            return attempt.thenCompose(answer -> {
+                if (repeats == 0 || !lostItsKey(method, answer)) {
+                    return attempt;
+                }
+                CompletableFuture<Boolean> turn = new CompletableFuture<>();
+                CompletableFuture<RpcAnswer<JsonNode>> next = turn.thenCompose(granted ->
+                        granted ? withNewKey(runAlone(method, call, caller), method, call, repeats - 1) : attempt);
+                turns.resume(caller.from(), () -> turn.complete(true), () -> turn.complete(false));
+                return next;
+            });
         }
 
         private void takeTurn() {
-            startNext(this::execute);
+            startNext(runner(waiting.element()));
             if (waiting.isEmpty()) {
                 end();
             } else {
@@ -337,6 +367,26 @@ public final class JsonRpc {
         } catch (RuntimeException | Error e) {
             // Errors are caught too: the caller must get a response, and the log must show the cause.
             return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private boolean lostItsKey(String name, RpcAnswer<JsonNode> answer) {
+        return answer instanceof RpcAnswer.Failure<JsonNode> failed
+                && TextNode.valueOf(ChainFailures.KEY_REVOKED.code())
+                        .equals(failed.error().data().get("code"))
+                && Optional.ofNullable(methods.get(name))
+                        .filter(method -> AS_INSTANCE.contains(method.scope()))
+                        .isPresent();
+    }
+
+    private CompletableFuture<RpcAnswer<JsonNode>> runAlone(String name, byte[] call, Caller caller) {
+        CallBatch alone = new CallBatch();
+        try {
+            return run(name, RpcJson.read(call).path("params"), caller, alone);
+        } catch (RpcException e) {
+            return failed(e.error());
+        } finally {
+            alone.started();
         }
     }
 

@@ -4,12 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.node.rpc.methods.MemberInstance;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** rpc-access.md, Scopes: the scope {@code write}. */
 class WriteScopeTest extends TokenFixture {
@@ -62,6 +69,69 @@ class WriteScopeTest extends TokenFixture {
 
         assertThat(sender("shop", "kv.put", "['new-mode', 'open']")).isNotEqualTo(instanceKey);
         assertRefused("shop", "shop-mode", "NOT_OWNER", "must begin with \"alice/new-\"");
+    }
+
+    /** Starts a write, and returns once its transaction waits in a mempool that will drop it. */
+    private CompletableFuture<JsonNode> pendingWrite() {
+        FakeNode.Behaviour ledger = rpc.node.behaviour();
+        CompletableFuture<Boolean> submitted = new CompletableFuture<>();
+        rpc.node.behave(transaction -> submitted.complete(true) ? new FakeNode.Fate.Silence() : ledger.of(transaction));
+        CompletableFuture<JsonNode> answer =
+                CompletableFuture.supplyAsync(() -> call("shop", "kv.put", "['shop-mode', 'open']"));
+        submitted.join();
+        return answer;
+    }
+
+    @Test
+    void aWriteThatWaitsWhileItsInstanceGetsOtherPrefixesIsSignedAgainWithTheNewKey() {
+        CompletableFuture<JsonNode> write = pendingWrite();
+
+        call(OPERATOR, "system.register", "{'instanceId':'shop','newKey':true,'prefixes':['shop-','new-']}");
+
+        assertThat(write.join().has("result")).as("%s", write.join()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "system.revoke | ['shop'] | is revoked",
+                "system.register | {'instanceId':'shop','newKey':true,'prefixes':['new-']} | may not write"
+            })
+    void aWriteThatWaitsWhileItsInstanceLosesTheRightIsToldSo(String method, String params, String problem) {
+        CompletableFuture<JsonNode> write = pendingWrite();
+
+        call(OPERATOR, method, params);
+
+        assertThat(write.join().at("/error/message").asText()).contains(problem);
+    }
+
+    @Test
+    void anInstanceNeverLooksRevokedWhileABlockGivesItANewKey() {
+        try (StateSnapshot before = rpc.node.blocks().snapshot()) {
+            call(OPERATOR, "system.register", "{'instanceId':'shop','newKey':true}");
+            for (int readsBefore = 0; readsBefore < 5; readsBefore++) {
+                AtomicInteger left = new AtomicInteger(readsBefore);
+                ReadableState advancing = key ->
+                        (left.getAndDecrement() > 0 ? before : rpc.node.blocks().state()).get(key);
+
+                assertThat(MemberInstance.find(advancing, "alice/shop")
+                                .orElseThrow()
+                                .revoked())
+                        .isFalse();
+            }
+        }
+    }
+
+    @Test
+    void aWriteOfARevokedTokenDoesNotGetTheNewKey() {
+        CompletableFuture<JsonNode> write = pendingWrite();
+
+        call(OPERATOR, "token.revoke", "['shop']");
+        call(OPERATOR, "system.register", "{'instanceId':'shop','newKey':true}");
+
+        assertThat(write.join().at("/error/message").asText()).contains("the token was revoked");
     }
 
     @Test

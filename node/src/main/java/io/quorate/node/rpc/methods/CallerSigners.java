@@ -2,7 +2,6 @@ package io.quorate.node.rpc.methods;
 
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.Quoted;
-import io.quorate.chain.members.Members;
 import io.quorate.chain.module.Names;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.rpc.Caller;
@@ -13,7 +12,6 @@ import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.port.ReadableState;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,10 +54,10 @@ public final class CallerSigners {
                     .equals(new CallerNames(node, keys.operator().publicKey()).member());
             return isOwn ? keys.operator() : keys.operatorFor(name);
         }
-        String instance = caller.rights().writer().orElseThrow();
+        String instance = writer(caller);
         ReadableState state = node.blocks().state();
         MemberInstance registered = active(state, instance, Stream.of(Names.local(name)));
-        if (!new Members(state).sender(registered.key()).owns(name)) {
+        if (!Names.member(name).equals(Names.member(instance)) || !registered.covers(name)) {
             throw outside(instance, registered.prefixes(), name, required(instance, registered.prefixes()));
         }
         List<String> matching = registered.prefixes().stream()
@@ -69,29 +67,35 @@ public final class CallerSigners {
             String reason = "its prefix " + Quoted.of(matching.get(0)) + " is meant for other names";
             throw outside(instance, registered.prefixes(), name, reason);
         }
-        return keyOf(
-                state,
-                instance,
-                registered,
-                delegate -> new Members(state).sender(delegate.key()).owns(name));
+        return keyOf(state, instance, registered, delegate -> delegate.covers(name));
     }
 
     /**
      * The key for a call of a module, chosen as by {@link #of(Caller, String)}. Only the module knows which names a call
-     * writes, so a delegate must have exactly the prefixes of its instance.
+     * writes, so a delegate must have no prefix that reaches beyond those of its instance.
      */
     Signer forCalls(Caller caller) throws RpcException {
         if (caller.rights().has(Scope.ADMIN)) {
             return keys.operator();
         }
-        String instance = caller.rights().writer().orElseThrow();
+        String instance = writer(caller);
         ReadableState state = node.blocks().state();
         MemberInstance registered = active(state, instance, Stream.empty());
         return keyOf(
                 state,
                 instance,
                 registered,
-                delegate -> new TreeSet<>(delegate.prefixes()).equals(new TreeSet<>(registered.prefixes())));
+                delegate -> delegate.prefixes().stream()
+                        .allMatch(prefix -> registered.prefixes().stream().anyMatch(prefix::startsWith)));
+    }
+
+    private static String writer(Caller caller) throws RpcException {
+        return caller.rights()
+                .writer()
+                .orElseThrow(() -> RpcError.of(
+                                ErrorCode.PERMISSION_DENIED,
+                                "permission denied: the token has lost its scope during the call: ask the node's operator")
+                        .asException());
     }
 
     /** @param prefixes those to advise for an instance that is not registered */

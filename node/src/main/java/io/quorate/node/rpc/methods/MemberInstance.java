@@ -21,14 +21,27 @@ import java.util.stream.Stream;
  * @param prefixes under which that key may write, unless it is revoked
  */
 public record MemberInstance(PublicKey key, List<String> prefixes, boolean revoked) {
+    /** @param state may advance meanwhile */
     public static Optional<MemberInstance> find(ReadableState state, String name) {
         TableReader tables = new TableReader(state);
-        return tables.get(Members.INSTANCES, name)
-                .map(entry -> Members.key(entry.getKey()))
-                .map(key -> new MemberInstance(
-                        key,
-                        tables.getOrDefault(Members.KEYS, key.toHex()).getPrefixesList(),
-                        new Members(state).sender(key).active().isEmpty()));
+        Optional<PublicKey> latest = keyOf(tables, name);
+        Optional<MemberInstance> found = latest.map(key -> new MemberInstance(
+                key,
+                tables.getOrDefault(Members.KEYS, key.toHex()).getPrefixesList(),
+                new Members(state).sender(key).active().isEmpty()));
+        // If a block has replaced the key between these reads, only the key is revoked, and not the instance.
+        boolean replaced = found.filter(MemberInstance::revoked).isPresent()
+                && !keyOf(tables, name).equals(latest);
+        return replaced ? find(state, name) : found;
+    }
+
+    private static Optional<PublicKey> keyOf(TableReader tables, String name) {
+        return tables.get(Members.INSTANCES, name).map(entry -> Members.key(entry.getKey()));
+    }
+
+    /** Whether one of its prefixes covers a full name of its member. */
+    boolean covers(String name) {
+        return prefixes.stream().anyMatch(Names.local(name)::startsWith);
     }
 
     /** The full name of the instance that signs the writes of another one at a node which lacks that one's key. */
@@ -47,7 +60,7 @@ public record MemberInstance(PublicKey key, List<String> prefixes, boolean revok
      * The command that registers an instance with these prefixes. A caller chooses them, and an operator pastes the command
      * into a shell, so one that a shell might interpret is replaced by a placeholder.
      */
-    static String registerCommand(String instance, boolean newKey, Stream<String> prefixes) {
+    public static String registerCommand(String instance, boolean newKey, Stream<String> prefixes) {
         return "quorate instance register " + Names.local(instance) + (newKey ? " --new-key" : "")
                 + prefixes.distinct()
                         .map(prefix -> " --prefix " + (prefix.matches("[\\w@][\\w@./-]{0,63}") ? prefix : "PREFIX"))

@@ -60,7 +60,7 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
                 .setKey(Members.bytes(key.key()))
                 .setProof(ByteString.copyFrom(key.proof().toBytes()))
                 .addAllPrefixes(granted);
-        return calls.send(
+        return calls.sendRevoking(
                 caller,
                 keys.operatorFor(name),
                 Operation.of(Members.MODULE, call.build()),
@@ -124,7 +124,7 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
 
     CompletableFuture<RpcAnswer<Revoked>> revoke(String name, Caller caller) throws RpcException {
         var unused = operatorsMember(name);
-        return calls.send(
+        return calls.sendRevoking(
                 caller,
                 keys.operatorFor(name),
                 InstanceKeyRules.revoke(name),

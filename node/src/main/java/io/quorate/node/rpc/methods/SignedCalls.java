@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.chain.ChainFailures;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.health.NodeSigning;
@@ -53,6 +54,7 @@ public final class SignedCalls {
 
     /** Refusals caused by the client. All others count as failures of the node. */
     private static final Set<String> CLIENT_FAULTS = Set.of(
+            ChainFailures.KEY_REVOKED.code(),
             RejectionCode.ALREADY_EXECUTED.name(),
             RejectionCode.TOO_MANY_PENDING.name(),
             RejectionCode.TOO_LONG.name(),
@@ -110,6 +112,16 @@ public final class SignedCalls {
             Caller caller, Signer signer, Operation operation, Function<Executed, T> result) {
         return send(caller, List.of(new Ready(Optional::empty, signer, operation)), Optional.of(breaker.always()))
                 .thenApply(all -> answer(all.get(0), result));
+    }
+
+    /**
+     * Like {@link #send(Caller, Signer, Operation, Function)}, for an operation that may revoke the key of an instance. The calls
+     * that wait for a transaction of that key then fail at once, and not at their timeout.
+     */
+    <T> CompletableFuture<RpcAnswer<T>> sendRevoking(
+            Caller caller, Signer signer, Operation operation, Function<Executed, T> result) {
+        return send(caller, signer, operation, result)
+                .whenComplete((answer, fault) -> submitter.refuseThoseOfRevokedKeys());
     }
 
     /**

@@ -1,9 +1,12 @@
 package io.quorate.node.rpc.methods;
 
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.chain.ChainFailures;
 import io.quorate.chain.members.Balances;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Payer;
+import io.quorate.chain.members.Sender;
+import io.quorate.chain.module.RejectedException;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.network.transport.Clocks;
 import io.quorate.network.transport.Origin;
@@ -30,8 +33,10 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -60,6 +65,11 @@ final class TransactionSubmitter {
 
     private final Rate transactionBytes;
     private final SecureRandom random = new SecureRandom();
+
+    /** The transactions that the node has signed, while a call waits for them. */
+    private final Map<TransactionId, Signed> signed = new ConcurrentHashMap<>();
+
+    private record Signed(Transaction transaction, CompletableFuture<Completion> completion) {}
 
     /**
      * Creates a submitter for a node.
@@ -111,6 +121,8 @@ final class TransactionSubmitter {
             return CompletableFuture.completedFuture(new Completion.Rejected(lag.get()));
         }
         CompletableFuture<Completion> completion = new CompletableFuture<>();
+        signed.put(transaction.id(), new Signed(transaction, completion));
+        var unused = completion.whenComplete((outcome, fault) -> signed.remove(transaction.id()));
         // Waits before the transaction is submitted, so that its finality cannot be missed.
         CompletableFuture<Completion> answer = awaitFinality(completion, node.whenFinal(transaction), timeout);
         CompletableFuture<Optional<Completion>> refusal =
@@ -121,6 +133,25 @@ final class TransactionSubmitter {
         }
         // The caller goes on by reading the state, which must not delay the node's other events.
         return answer.whenCompleteAsync((outcome, fault) -> {}, workers::finish);
+    }
+
+    /**
+     * Refuses the transactions that the node has signed with a key that a final block has revoked since. The mempool drops them
+     * without an answer, and no later block can have them.
+     */
+    void refuseThoseOfRevokedKeys() {
+        ReadableState state = node.blocks().state();
+        for (Signed one : signed.values()) {
+            // In this order, because the state may advance between the two questions.
+            if (new Members(state).sender(one.transaction().sender()) instanceof Sender.Revoked revoked
+                    && !state.hasExecuted(one.transaction())) {
+                RejectedException why = ChainFailures.KEY_REVOKED.reject(
+                        revoked.address(), revoked.member().getName());
+                one.completion()
+                        .complete(new Completion.Rejected(
+                                new Rejection(why.failure().code(), why.getMessage())));
+            }
+        }
     }
 
     /** Submits a new transaction without operations, within the same limits as one that the caller has signed. */

@@ -47,6 +47,31 @@ class ModuleTokenTest extends TokenFixture {
     }
 
     @Test
+    void aDelegateGoesOnWhenItsInstanceGainsAPrefixAndStopsWhenThatLosesOne() throws IOException {
+        moveToAnotherNodeOfTheMember();
+        call(OPERATOR, "system.register", "{'instanceId':'shop','delegate':true}");
+
+        registerElsewhere("shop-", "more-");
+        assertThat(call("shop", "module.call", append("shop-a")).has("result")).isTrue();
+
+        registerElsewhere("more-");
+        assertThat(call("shop", "module.call", append("shop-a")).toString()).contains("register shop --delegate");
+    }
+
+    /** Gives the instance a new key at its first node. */
+    private void registerElsewhere(String... prefixes) {
+        RpcHarness further = rpc;
+        RpcConfig config = RpcHarness.defaults().withAccess(RpcHarness.requiring(secret(OPERATOR)));
+        try (RpcHarness first = new RpcHarness(directory, config, further.node)) {
+            rpc = first;
+            String all = String.join("','", prefixes);
+            call(OPERATOR, "system.register", "{'instanceId':'shop','newKey':true,'prefixes':['" + all + "']}");
+        } finally {
+            rpc = further;
+        }
+    }
+
+    @Test
     void theChainHoldsTheCallsToThePrefixesAlsoAtAFurtherNode() throws IOException {
         assertThat(call("shop", "module.call", append("shop-a")).has("result")).isTrue();
         assertThat(failure("other")).isEqualTo("NOT_OWNER");

@@ -3,6 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.rpc.methods.MemberInstance;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +47,18 @@ class CallScopeTest extends ProductionChainCommands {
         assertThat(as("both", "kv put till-1 x").status()).isZero();
         assertThat(error("token create two --scope write:till,call:counter --out DIR/two"))
                 .contains("only one instance");
+    }
+
+    @Test
+    void theCallsOfATokenGoOnWithItsOtherPrefixes() {
+        output("token create days --scope call:counter --prefix day- --out DIR/days");
+
+        output("token create days --change --prefix day- --prefix night-");
+
+        assertThat(MemberInstance.find(cluster.node("alice").node().blocks().state(), "alice/days"))
+                .map(MemberInstance::prefixes)
+                .contains(List.of("day-", "night-"));
+        assertThat(as("days", "call counter 'c'").status()).isZero();
     }
 
     @ParameterizedTest

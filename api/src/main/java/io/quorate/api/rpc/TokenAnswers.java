@@ -20,7 +20,9 @@ public final class TokenAnswers {
             @Doc("when it was created, in milliseconds since 1970")
             long createdMillis,
 
-            @Doc("the name of the token that created it") String createdBy,
+            @Doc(
+                    "the name of the token that created it; after it and a comma each, those of others that have changed it")
+            String createdBy,
 
             @Doc("when it expires, in milliseconds since 1970; absent if it never does")
             Optional<Long> expiresMillis,
@@ -55,7 +57,12 @@ public final class TokenAnswers {
             Optional<List<String>> scopes) {}
 
     /** The result of {@code token.list}. */
-    public record TokenList(@Doc("the tokens, by name") List<Token> tokens) {
+    public record TokenList(
+            @Doc("the tokens, by name") List<Token> tokens,
+
+            @Doc(
+                    "the names of those that were restored from a backup, and are disabled until they are confirmed; absent if there is none")
+            Optional<List<String>> disabled) {
         /** Copies the list. */
         public TokenList {
             tokens = List.copyOf(tokens);

@@ -29,8 +29,7 @@ record BackupCheck(LoadedBackup backup, Terminal terminal) {
      * @throws OperatorException if the backup is unusable
      */
     void run() {
-        backup.archive()
-                .files()
+        backup.files()
                 .keySet()
                 .forEach(name -> LINE.print(terminal, backup.isDamaged(name) ? DAMAGED : "intact", name));
         requireUsable();
@@ -51,8 +50,8 @@ record BackupCheck(LoadedBackup backup, Terminal terminal) {
                         .flatMap(purpose -> files.key(files.file(purpose.id())).stream()))
                 .toList();
         Optional<ChainKeys> chain = ChainKeys.of(node, own);
-        TreeSet<String> names = new TreeSet<>(live.archive().files().keySet());
-        names.addAll(backup.archive().files().keySet());
+        TreeSet<String> names = new TreeSet<>(live.files().keySet());
+        names.addAll(backup.files().keySet());
         List<String> needed = new ArrayList<>();
         boolean current = true;
         for (String name : names) {
@@ -83,8 +82,8 @@ record BackupCheck(LoadedBackup backup, Terminal terminal) {
     }
 
     private String state(String name, LoadedBackup live, Optional<ChainKeys> chain) {
-        Map<String, byte[]> saved = backup.archive().files();
-        Map<String, byte[]> present = live.archive().files();
+        Map<String, byte[]> saved = backup.files();
+        Map<String, byte[]> present = live.files();
         if (!saved.containsKey(name)) {
             return "missing";
         }

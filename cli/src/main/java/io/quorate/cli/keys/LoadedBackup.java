@@ -19,6 +19,7 @@ import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.rpc.methods.InstanceKeys;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,8 @@ final class LoadedBackup {
     private final Path keystore;
     private final SortedMap<String, PublicKey> keys = new TreeMap<>();
     private final SortedSet<String> damaged = new TreeSet<>();
+    private final SortedMap<String, byte[]> files = new TreeMap<>();
+    private final SortedSet<String> tokenFiles = new TreeSet<>();
     private final Tokens tokens = Tokens.inMemory();
 
     LoadedBackup(BackupArchive archive, Passphrase passphrase) {
@@ -46,6 +49,15 @@ final class LoadedBackup {
         ConsensusKeyring.NAMES.forEach(name -> purposes.put(file(name), KeyPurpose.CONSENSUS));
         archive.files().forEach((name, content) -> {
             Path file = Path.of(name);
+            if (file.resolveSibling("").equals(Tokens.disabledDirectory(base))) {
+                files.putIfAbsent(
+                        Tokens.directory(base).resolve(file.getFileName()).toString(), content);
+            } else {
+                files.put(name, content);
+            }
+        });
+        files.forEach((name, content) -> {
+            Path file = Path.of(name);
             try {
                 if (purposes.containsKey(name)
                         || file.resolveSibling("").equals(keystore.resolve(InstanceKeys.DIRECTORY))) {
@@ -56,6 +68,7 @@ final class LoadedBackup {
                         damaged.add(name);
                     }
                 } else if (file.resolveSibling("").equals(Tokens.directory(base))) {
+                    tokenFiles.add(name);
                     tokens.add(file, content);
                 }
             } catch (KeystoreException | OperatorException e) {
@@ -66,6 +79,23 @@ final class LoadedBackup {
 
     BackupArchive archive() {
         return archive;
+    }
+
+    /** The files by name. That of a disabled token has the name of an enabled one, since a restore disables both. */
+    SortedMap<String, byte[]> files() {
+        return Collections.unmodifiableSortedMap(files);
+    }
+
+    boolean isToken(String file) {
+        return tokenFiles.contains(file);
+    }
+
+    /** Whether a file is that of an invitation which was unused at the time of the backup. */
+    boolean isInvitation(String file) {
+        return isToken(file)
+                && tokens.list().stream()
+                        .anyMatch(token -> token.invitationExpiresMillis().isPresent()
+                                && Path.of(file).endsWith(token.name() + ".json"));
     }
 
     /** The name of the file of a key in the keystore. */
@@ -87,10 +117,11 @@ final class LoadedBackup {
         return damaged.contains(file);
     }
 
-    /** The tokens that load and have not expired. */
+    /** The tokens that load and have not expired, without invitations. */
     List<Token> tokens() {
         return tokens.list().stream()
-                .filter(token -> !token.isExpiredAt(Instant.now()))
+                .filter(token -> !token.isExpiredAt(Instant.now())
+                        && token.invitationExpiresMillis().isEmpty())
                 .toList();
     }
 

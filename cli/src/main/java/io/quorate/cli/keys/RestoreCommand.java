@@ -14,11 +14,14 @@ import io.quorate.node.errors.OperatorException;
 import io.quorate.node.rpc.access.Tokens;
 import io.quorate.storage.BasePath;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -107,12 +110,18 @@ final class RestoreCommand implements Callable<Integer> {
         }
         BackupArchive archive = backup.archive();
         requireInsideDirectory(archive);
-        List<String> absent = archive.files().keySet().stream()
-                .filter(name -> isAbsent(name, archive))
+        SortedMap<String, Path> targets = targets(backup);
+        List<String> absent = targets.entrySet().stream()
+                .filter(target -> isAbsent(target.getValue(), backup.files().get(target.getKey())))
+                .map(Map.Entry::getKey)
                 .toList();
-        force.accept(harms(archive, absent), terminal);
-        archive.files().forEach((name, content) -> {
-            Path file = place(name);
+        force.accept(harms(backup, absent), terminal);
+        backup.files().forEach((name, content) -> {
+            Path file = targets.get(name);
+            if (file == null) {
+                LINE.print(terminal, "left out", place(name) + ", an invitation that may have been used since");
+                return;
+            }
             if (absent.contains(name)) {
                 FileErrors.explain("the restore is incomplete: cannot write " + file, () -> {
                     PrivateFile.createDirectories(file.toAbsolutePath().resolveSibling(""));
@@ -121,13 +130,34 @@ final class RestoreCommand implements Callable<Integer> {
             }
             LINE.print(terminal, absent.contains(name) ? "restored" : "in place", file);
         });
-        showTokens(backup.tokens(), Tokens.directory(place(archive.basePath())), archive.time());
         // Its other files may be all that is left, so they are restored first.
         new BackupCheck(backup, terminal).requireUsable();
-        terminal.print(
-                "Make sure that the old machine can never start again. Then check that the passphrase is in the file that the"
-                        + " setting passphrase-file names, and run: quorate --config " + place(archive.settings()));
+        showNextSteps(backup);
         return 0;
+    }
+
+    /**
+     * Where each file belongs. A token may have been revoked since the backup, so it is disabled unless the node has it. An
+     * invitation belongs nowhere: its link works only once, and no operator can tell whether it was used.
+     */
+    private SortedMap<String, Path> targets(LoadedBackup backup) {
+        SortedMap<String, Path> targets = new TreeMap<>();
+        for (String name : backup.files().keySet()) {
+            Path file = place(name);
+            if (!backup.isInvitation(name)) {
+                boolean disabled = backup.isToken(name) && !exists(file);
+                targets.put(name, disabled ? disabledTokens(backup).resolve(file.getFileName()) : file);
+            }
+        }
+        return targets;
+    }
+
+    private Path disabledTokens(LoadedBackup backup) {
+        return Tokens.disabledDirectory(place(backup.archive().basePath()));
+    }
+
+    private static boolean exists(Path file) {
+        return FileErrors.explain("nothing was restored: cannot reach " + file, () -> FilePresence.exists(file));
     }
 
     /** The node's keys are loaded with its own passphrase, or those of another node would look damaged. */
@@ -156,40 +186,53 @@ final class RestoreCommand implements Callable<Integer> {
     }
 
     /** A file that differs may be newer than the backup, such as a key that was rotated since. */
-    private boolean isAbsent(String name, BackupArchive archive) {
-        Path file = place(name);
-        if (!FileErrors.explain("nothing was restored: cannot reach " + file, () -> FilePresence.exists(file))) {
+    private static boolean isAbsent(Path file, byte @Nullable [] saved) {
+        if (!exists(file)) {
             return true;
         }
         byte[] present = FileErrors.explain(
                 "nothing was restored: cannot read " + file, () -> SmallFile.read(file, BackupArchive.MAX_BYTES));
-        if (!Arrays.equals(archive.files().get(name), present)) {
+        if (!Arrays.equals(saved, present)) {
             throw OperatorException.failure("nothing was restored: " + file + " exists, and differs from the backup."
                     + " If a node uses it, keep it, because it is probably newer; to test the backup, use --check");
         }
         return false;
     }
 
-    /** What a node's base path lacks was most likely removed on purpose, such as a revoked token. */
-    private List<String> harms(BackupArchive archive, List<String> absent) {
-        Path base = place(archive.basePath());
+    /** What a node's base path lacks was most likely removed on purpose, such as a replaced key. */
+    private List<String> harms(LoadedBackup backup, List<String> absent) {
+        Path base = place(backup.archive().basePath());
         List<String> added =
                 absent.stream().filter(name -> place(name).startsWith(base)).toList();
         if (added.isEmpty() || !BasePath.isIn(base)) {
             return List.of();
         }
-        // A running node would not see the files, and could not revoke a token that works again after its restart.
+        // A running node would not see the files.
         BasePath.openReadOnly(base).close();
-        return List.of("a node has run in " + base + ", and would get back " + String.join(", ", added)
-                + ", even if that is a revoked token or a replaced key");
+        List<String> keys = added.stream().filter(name -> !backup.isToken(name)).toList();
+        return keys.isEmpty()
+                ? List.of()
+                : List.of("a node has run in " + base + ", and would get back " + String.join(", ", keys)
+                        + ", even if that is a replaced key");
     }
 
-    private void showTokens(List<Token> valid, Path tokens, Instant time) {
-        valid.forEach(
-                token -> LINE.print(terminal, "token", token.name() + " (" + String.join(", ", token.scopes()) + ")"));
-        if (!valid.isEmpty()) {
-            terminal.print("These tokens are valid again. If you have revoked one since " + time
-                    + ", delete its file in " + tokens + " before you start the node.");
+    private void showNextSteps(LoadedBackup backup) {
+        BackupArchive archive = backup.archive();
+        List<Token> disabled = backup.tokens().stream()
+                .filter(token -> exists(disabledTokens(backup).resolve(token.name() + ".json")))
+                .toList();
+        disabled.forEach(token ->
+                LINE.print(terminal, "disabled", token.name() + " (" + String.join(", ", token.scopes()) + ")"));
+        terminal.print("The settings and the files that they name are those of " + archive.time()
+                + ". Repeat any later change, such as a replaced TLS key or a removed webhook.");
+        terminal.print(
+                "Make sure that the old machine can never start again. Then check that the passphrase is in the file that the"
+                        + " setting passphrase-file names, and run: quorate --config " + place(archive.settings()));
+        if (!disabled.isEmpty()) {
+            terminal.print(
+                    "The node refuses the disabled tokens, because you may have revoked or narrowed one since the backup."
+                            + " Once it runs, repeat that with quorate token revoke NAME, or quorate token create NAME --change."
+                            + " Then enable the others: quorate token create --confirm-all");
         }
     }
 }

@@ -27,7 +27,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -37,11 +39,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate token}: creates, lists and revokes the RPC tokens of a running node, and invites people. */
+/** {@code quorate token}: creates, changes, lists and revokes the RPC tokens of a running node, and invites people. */
 @Command(
         name = "token",
         addMethodSubcommands = false,
-        header = "Create, list or revoke the RPC tokens of a running node.",
+        header = "Create, change, list or revoke the RPC tokens of a running node.",
         description = "These commands need the scope admin. On the node's machine, the user that runs the node has"
                 + " that scope automatically.",
         footer = {
@@ -68,7 +70,7 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
 
     @Command(
             name = "create",
-            header = "Create a token, and write its secret to a file.",
+            header = "Create a token, and write its secret to a file; or change or confirm one.",
             description = "The node gets and stores only the secret's hash. The secret is printed only with --out -.",
             sortOptions = false,
             footer = {
@@ -78,20 +80,23 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
                 "  quorate token create shop --scope append:orders,append:acme/invoices --out shop.token",
                 "  quorate token create till --scope write:till --prefix till- --out till.token",
                 "  quorate token create payments --scope call:escrow --prefix order- --out payments.token",
-                "  quorate token create ci --scope submit,vote:org-a/ci --expires 90d --out ci.token"
+                "  quorate token create ci --scope submit,vote:org-a/ci --expires 90d --out ci.token",
+                "  quorate token create shop --change --scope append:orders,append:returns",
+                "  quorate token create shop --confirm"
             })
     int create(
-            @Parameters(paramLabel = "NAME", description = "The token's name, such as ci.") String name,
+            @Parameters(paramLabel = "NAME", arity = "0..1", description = "The token's name, such as ci.")
+                    Optional<String> named,
             @Option(
                             names = "--scope",
-                            required = true,
                             split = ",",
                             paramLabel = "SCOPE",
                             description =
                                     "read; relay (signed requests and votes); submit (those, and transactions that the caller signs); vote:INSTANCE (with this"
                                             + " node's key for that instance); append:LOG (to exactly that log, as an instance with the token's name, which is registered for it); write:INSTANCE (all logs and keys within that instance's"
-                                            + " prefixes); call:MODULE (calls of that module, as an instance like that of append); attest:@NAME (digests, with the operator key); or admin (everything). Each includes read.")
-                    List<String> scopes,
+                                            + " prefixes); call:MODULE (calls of that module, as an instance like that of append); attest:@NAME (digests, with the operator key); or admin (everything). Each includes read. A new token needs one.")
+                    @Nullable
+                    List<String> givenScopes,
             @Option(
                             names = "--prefix",
                             paramLabel = "PREFIX",
@@ -99,13 +104,13 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
                                     "Also register the instance of write:INSTANCE or call:MODULE, and let it write the names"
                                             + " that begin with MEMBER/PREFIX. May be repeated.")
                     @Nullable
-                    List<String> prefixes,
+                    List<String> givenPrefixes,
             @Option(
                             names = "--expires",
                             paramLabel = "WHEN",
                             description =
                                     "When the token expires: a duration such as 12h or 90d, or a timestamp such as"
-                                            + " 2030-01-01T12:00:00Z. Default: never.")
+                                            + " 2030-01-01T12:00:00Z. A new token never does by default.")
                     Optional<String> expires,
             @Option(
                             names = "--out",
@@ -118,14 +123,50 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
                             description =
                                     "Use the secret in this file, so that one token works at several of your nodes.")
                     Optional<Path> from,
+            @Option(
+                            names = "--change",
+                            description =
+                                    "Change the existing token in place. --scope, --prefix and --expires each replace what it"
+                                            + " has. The rest stays, and so does its secret.")
+                    boolean change,
+            @Option(names = "--confirm", description = "Enable the token, which quorate key restore has left disabled.")
+                    boolean confirm,
+            @Option(names = "--confirm-all", description = "Enable all disabled tokens. Give no NAME.")
+                    boolean confirmAll,
             @Mixin ClientOptions node,
             @Mixin ExpectedChain chain)
             throws InterruptedException {
+        List<String> scopes = Objects.requireNonNullElse(givenScopes, List.of());
+        List<String> prefixes = Objects.requireNonNullElse(givenPrefixes, List.of());
+        Optional<BlockTime> expiry = expires.map(when -> When.parse("--expires", when, wholeSecondsNow()));
+        boolean hasRights = !scopes.isEmpty() || !prefixes.isEmpty() || expiry.isPresent();
+        boolean hasSecret = out.isPresent() || from.isPresent();
+        if (confirm || confirmAll) {
+            if (hasRights || hasSecret || change || confirm == confirmAll || confirm != named.isPresent()) {
+                throw OperatorException.usage("give only NAME --confirm, or only --confirm-all");
+            }
+            confirm(named, node);
+            return 0;
+        }
+        String name = named.orElseThrow(() -> OperatorException.usage("token create needs the token's NAME"));
+        if (change) {
+            if (hasSecret || !hasRights) {
+                throw OperatorException.usage(
+                        "--change keeps the secret: give --scope, --prefix or --expires, and neither --out nor --from");
+            }
+            Token changed = new ExistingTokens(node.client(), terminal).change(name, scopes, prefixes, expiry);
+            if (!node.printed(changed, terminal)) {
+                terminal.show("changed " + described(changed, node.client()));
+            }
+            return 0;
+        }
+        if (scopes.isEmpty()) {
+            throw OperatorException.usage("a new token needs --scope, such as --scope read");
+        }
         if (out.isPresent() == from.isPresent()) {
             throw OperatorException.usage(
                     "give either --out FILE for a new secret, or --from FILE for an existing one");
         }
-        Optional<BlockTime> expiry = expires.map(when -> When.parse("--expires", when, wholeSecondsNow()));
         Optional<Path> newFile = out.filter(file -> !file.toString().equals("-"));
         boolean printsSecret = out.isPresent() && newFile.isEmpty();
         if (printsSecret && node.isJson()) {
@@ -134,19 +175,10 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
         RpcClient client = node.client();
         String secret = from.map(TokenFile::read).orElseGet(TokenFile::random);
         Rights rights = rights(name, scopes, client);
-        Optional<WritingInstance> writer =
-                rights.writer().map(instance -> new WritingInstance(client, instance, terminal));
-        if (prefixes != null && !rights.modules().isEmpty()) {
-            writer.orElseThrow().allow(rights.logs(), prefixes);
-        } else if (prefixes != null) {
-            writer.filter(any -> rights.logs().isEmpty())
-                    .orElseThrow(
-                            () -> OperatorException.usage("--prefix requires --scope write:INSTANCE or call:MODULE"))
-                    .register(prefixes);
-        } else if (!rights.logs().isEmpty() || !rights.modules().isEmpty()) {
-            writer.orElseThrow().allow(rights.logs(), List.of());
-        } else if (writer.isPresent()) {
-            writer.get().makeUsable();
+        WritingInstance.checkPrefixes(rights, prefixes);
+        if (rights.writer().isPresent()) {
+            new ExistingTokens(client, terminal).requireAbsent(name);
+            new WritingInstance(client, rights.writer().get(), terminal).prepare(rights, prefixes);
         }
         // Written first, so that no token exists whose secret is lost.
         newFile.ifPresent(file -> TokenFile.create(file, secret));
@@ -161,9 +193,7 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
                     .ifPresent(file -> FileErrors.explain("cannot delete " + file, () -> Files.deleteIfExists(file)));
             throw e;
         }
-        String created = "created token " + token.name() + " (" + String.join(", ", token.scopes()) + ") at "
-                + client.shown()
-                + token.expiry().map(time -> ", valid until " + time).orElse("");
+        String created = "created " + described(token, client);
         if (printsSecret) {
             terminal.messages().show(created);
             terminal.print(secret);
@@ -173,6 +203,30 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
                     + (out.isPresent() ? ": give that file to the caller, who names it in --rpc-token-file" : ""));
         }
         return 0;
+    }
+
+    private static String described(Token token, RpcClient client) {
+        return "token " + token.name() + " (" + String.join(", ", token.scopes()) + ") at " + client.shown()
+                + token.expiry().map(time -> ", valid until " + time).orElse("");
+    }
+
+    /** @param name empty for all disabled tokens */
+    private void confirm(Optional<String> name, ClientOptions node) throws InterruptedException {
+        RpcClient client = node.client();
+        ExistingTokens tokens = new ExistingTokens(client, terminal);
+        List<Token> confirmed = new ArrayList<>();
+        for (String each : name.isPresent()
+                ? List.of(name.get())
+                : tokens.list().disabled().orElse(List.of())) {
+            Token token = tokens.confirm(each);
+            confirmed.add(token);
+            if (!node.isJson()) {
+                terminal.show("confirmed " + described(token, client));
+            }
+        }
+        if (!node.printed(new TokenList(confirmed, Optional.empty()), terminal) && confirmed.isEmpty()) {
+            terminal.show("the node at " + client.shown() + " has no token to confirm");
+        }
     }
 
     /** The instance and its prefixes depend on the member, so these names are completed as the node will do it. */
@@ -251,6 +305,7 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
                 all.tokens().isEmpty()
                         ? "no tokens: see quorate token create --help"
                         : TABLE.row("name", "created", "expires", "by", "scopes"));
+        List<String> disabled = all.disabled().orElse(List.of());
         for (Token token : all.tokens()) {
             Instant created = Instant.ofEpochMilli(token.createdMillis()).truncatedTo(ChronoUnit.SECONDS);
             TABLE.print(
@@ -259,7 +314,15 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
                     created,
                     expiryOf(token),
                     token.createdBy(),
-                    String.join(",", token.scopes()) + sessionOf(token));
+                    String.join(",", token.scopes())
+                            + sessionOf(token)
+                            + (disabled.contains(token.name()) ? " (disabled)" : ""));
+        }
+        if (!disabled.isEmpty()) {
+            terminal.messages()
+                    .show(
+                            "The disabled tokens are from a backup. Revoke each, or enable it with quorate token create NAME"
+                                    + " --confirm.");
         }
         return 0;
     }

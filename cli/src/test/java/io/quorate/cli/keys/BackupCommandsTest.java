@@ -7,6 +7,7 @@ import io.quorate.cli.CommandResult;
 import io.quorate.crypto.keystore.Passphrase;
 import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.node.config.PassphraseSource;
+import io.quorate.node.health.Headroom;
 import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.runtime.FileTrees;
 import io.quorate.storage.BasePath;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -118,6 +120,63 @@ class BackupCommandsTest {
                 .contains("restored  " + directory.resolve("old/data/keystore/operator.json"));
     }
 
+    private void createToken(String name, Optional<Long> invitation) throws IOException {
+        Token token = new Token(
+                name, List.of("read"), 0, "operator", Optional.empty(), invitation.map(any -> "a/ann"), invitation);
+        tokens("old").create(token, Tokens.hash(name), Optional.empty());
+    }
+
+    private Tokens tokens(String machine) {
+        return Tokens.load(directory.resolve(machine + "/data/tokens"));
+    }
+
+    @Test
+    void restoredTokensAreDisabledAlsoAfterAFurtherBackupAndAnInvitationIsLeftOut() throws IOException {
+        createToken("ci", Optional.empty());
+        createToken("ann-1", Optional.of(Long.MAX_VALUE));
+        Files.delete(directory.resolve("node.backup"));
+        run(0, "key backup --config DIR/old/node.toml --out DIR/node.backup");
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(restore(0, "old/passphrase"))
+                    .contains("disabled  ci (read)", "an invitation", "quorate token create --confirm-all");
+        }
+
+        assertThat(tokens("new").list()).extracting(Token::name).containsExactly("ci");
+        assertThat(tokens("new").disabled()).containsExactly("ci");
+        assertThat(directory.resolve("new/data/tokens")).isDirectoryNotContaining("glob:**.json");
+        assertThat(tokens("new").headroom(Instant.now()))
+                .filteredOn(Headroom::isShort)
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.remedy()).contains("--confirm-all"));
+
+        Files.copy(directory.resolve("old/passphrase"), directory.resolve("new/passphrase"));
+        assertThat(run(0, "key backup --config DIR/new/node.toml --out DIR/second.backup"))
+                .contains("data/tokens/disabled/ci.json");
+        String second = "key restore --in DIR/second.backup --passphrase-file DIR/old/passphrase";
+        run(0, second + " --dir DIR/third --absolute-paths");
+        assertThat(tokens("third").disabled()).containsExactly("ci");
+
+        tokens("new").confirm("ci", Optional.empty());
+        assertThat(tokens("new").headroom(Instant.now())).noneMatch(Headroom::isShort);
+        assertThat(run(0, second + " --check --config DIR/new/node.toml")).contains("is complete and current");
+        assertThat(run(0, second + " --dir DIR/new --absolute-paths")).doesNotContain("disabled");
+    }
+
+    @Test
+    void aTokenThatWasRevokedInABasePathReturnsThereOnlyDisabled() throws IOException {
+        createToken("kept", Optional.empty());
+        createToken("leaked", Optional.empty());
+        run(0, "key backup --config DIR/old/node.toml --out DIR/both.backup");
+        BasePath.mark(directory.resolve("old/data"));
+        tokens("old").revoke("leaked");
+
+        run(0, "key restore --in DIR/both.backup --dir DIR/old --absolute-paths --passphrase-file DIR/old/passphrase");
+
+        assertThat(tokens("old").list()).hasSize(2);
+        assertThat(tokens("old").disabled()).containsExactly("leaked");
+    }
+
     @Test
     void aFileThatCannotBeReachedIsNotReportedAsRestored() throws IOException {
         Files.createSymbolicLink(
@@ -156,18 +215,7 @@ class BackupCommandsTest {
         "tokens/ci.json, cut"
     })
     void aFileThatTheNodeHasLostMakesNoBadBackupGoodAndNoGoodOneBad(String name, String fault) throws IOException {
-        Tokens.load(directory.resolve("old/data/tokens"))
-                .create(
-                        new Token(
-                                "ci",
-                                List.of("read"),
-                                0,
-                                "operator",
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty()),
-                        Tokens.hash("secret"),
-                        Optional.empty());
+        createToken("ci", Optional.empty());
         run(0, "key backup --config DIR/old/node.toml --out DIR/good.backup");
         Path file = directory.resolve("old/data/" + name);
         switch (fault) {

@@ -10,7 +10,7 @@ public interface Caller {
     /** The scope that pays for the calls. */
     ResourceScope from();
 
-    /** What the caller may do, and its token. */
+    /** What the caller may do now, and its token. */
     Rights rights();
 
     /** Maximum length of the response to one body, in bytes, for a batch or a single call. */
@@ -55,6 +55,11 @@ public interface Caller {
     /** A caller over plain HTTP, which cannot get notifications. */
     record Http(ResourceScope from, Rights rights, Lease share, Duration timeout, boolean lean) implements Caller {
         private static final int MAX_RESPONSE_BYTES = 16 << 20;
+
+        @Override
+        public Rights rights() {
+            return rights.current();
+        }
 
         @Override
         public int maxResponseBytes() {

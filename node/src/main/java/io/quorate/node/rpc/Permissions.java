@@ -30,10 +30,7 @@ public record Permissions(UnaryOperator<String> fullName, InstantSource clock) {
         // The token was valid when the request arrived, but a call may have waited since, in a queue or in its batch.
         Optional<Tokens.Invalid> ended = rights.token().flatMap(token -> token.whyInvalid(clock.instant()));
         if (ended.isPresent()) {
-            throw denied(
-                    method.name(),
-                    scopeOf(method),
-                    ", but " + ended.get().text() + ": ask the node's operator for a new one");
+            throw denied(method.name(), scopeOf(method), ", but " + ended.get().withAdvice());
         }
     }
 

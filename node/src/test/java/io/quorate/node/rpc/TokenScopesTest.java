@@ -12,11 +12,13 @@ import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** rpc-access.md, Scopes and rpc-access.md, Tokens. All calls come over the loopback, as behind a plain proxy. */
@@ -160,6 +162,129 @@ class TokenScopesTest extends TokenFixture {
                 .isEqualTo(401);
     }
 
+    private JsonNode change(String editor, String name, String more) {
+        return call(editor, "token.create", "{'name':'" + name + "','change':true," + more + "}");
+    }
+
+    @Test
+    void aChangeKeepsTheSecretAndHoldsAtOnceAlsoForAnOpenWebSocketAndAfterARestart() {
+        create("ci", "['read']");
+        try (TestSocket open = socket("ci")) {
+            change(OPERATOR, "ci", "'scopes':['admin'],'dryRun':true");
+            assertThat(open.call("token.list", "[]").at("/error/code").intValue())
+                    .isEqualTo(DENIED);
+
+            change(OPERATOR, "ci", "'scopes':['admin']");
+            assertThat(open.call("token.list", "[]").has("result")).isTrue();
+
+            change(OPERATOR, "ci", "'scopes':['submit']");
+            assertThat(open.call("token.list", "[]").at("/error/code").intValue())
+                    .isEqualTo(DENIED);
+        }
+        stop();
+        start();
+        assertThat(call("ci", "session.get", "[]").at("/result/scopes")).hasToString("[\"submit\"]");
+    }
+
+    @Test
+    void aTokenThatIsNarrowedDuringABatchLosesItsRightsForTheRest() {
+        create("ci", "['admin']");
+
+        JsonNode answers = RpcHarness.parse(rpc.send(rpc.request("/")
+                        .header("Authorization", "Bearer " + secret("ci"))
+                        .POST(BodyPublishers.ofString("""
+                        [{"jsonrpc":"2.0","id":1,"method":"token.create","params":{"name":"ci","change":true,"scopes":["read"]}},
+                         {"jsonrpc":"2.0","id":2,"method":"token.list"}]"""))
+                        .build())
+                .body());
+
+        assertThat(answers.at("/1/error/code").intValue()).isEqualTo(DENIED);
+    }
+
+    @Test
+    void aChangeKeepsTheExpiryUnlessItNamesOneWhichTheEditorMustNotOutlive() {
+        Instant expiry = inAnHour();
+        createUntil(OPERATOR, "brief", expiry);
+        createUntil(OPERATOR, "ci", expiry);
+        create("endless", "['read']");
+        String later = "'expiresMillis':" + expiry.plusSeconds(7_200).toEpochMilli();
+
+        JsonNode narrowed = change("brief", "ci", "'scopes':['read']").path("result");
+        assertThat(narrowed.path("expiresMillis").longValue()).isEqualTo(expiry.toEpochMilli());
+        assertThat(narrowed.path("createdBy").asText()).isEqualTo("operator,brief");
+        assertThat(List.of(change("brief", "brief", later), change("brief", "endless", "'scopes':['admin']")))
+                .allSatisfy(refused -> assertThat(refused.toString()).contains("cannot outlive"));
+
+        try (TestSocket open = socket("ci")) {
+            change(OPERATOR, "ci", later);
+            ahead = Duration.ofHours(2);
+            assertThat(open.call("chain.head", "[]").has("result")).isTrue();
+        }
+        assertThat(change(OPERATOR, "brief", "'scopes':['read']").toString()).contains("must be in the future");
+    }
+
+    @Test
+    void anInvalidChangeChangesNothing() {
+        create("ci", "['read']");
+        call(OPERATOR, "token.invite", "['ann-1','" + Tokens.hash("link") + "','ann',4102444800000]");
+        JsonNode before = call(OPERATOR, "token.list", "[]");
+        Map<String, JsonNode> problems = Map.of(
+                "has no token", change(OPERATOR, "cy", "'scopes':['admin']"),
+                "is not a scope", change(OPERATOR, "ci", "'scopes':['admin','vote']"),
+                "keeps the secret", change(OPERATOR, "ci", "'sha256':'" + Tokens.hash("other") + "'"),
+                "session", change(OPERATOR, "ann-1", "'scopes':['admin']"),
+                "cannot be revoked or changed", change(OPERATOR, OPERATOR, "'scopes':['read']"),
+                "is required", call(OPERATOR, "token.create", "{'name':'ci','scopes':['admin']}"));
+
+        problems.forEach((problem, answer) ->
+                assertThat(answer.at("/error/message").asText()).contains(problem));
+        assertThat(call(OPERATOR, "token.list", "[]")).isEqualTo(before);
+    }
+
+    @Test
+    void aDisabledTokenIsRefusedWithAdviceUntilItIsConfirmedAndAChangeDoesNotEnableIt() throws IOException {
+        List<String> names = List.of("kept", "leaked", "waiting");
+        names.forEach(name -> create(name, "['admin']"));
+        stop();
+        Path disabled = Files.createDirectory(Tokens.disabledDirectory(directory));
+        for (String name : names) {
+            Files.move(directory.resolve("tokens/" + name + ".json"), disabled.resolve(name + ".json"));
+        }
+        start();
+
+        HttpResponse<String> refusal = post("kept", "chain.head", "[]");
+        assertThat(refusal.statusCode()).isEqualTo(401);
+        assertThat(refusal.body()).contains("restored from a backup", "quorate token create kept --confirm");
+        assertThatThrownBy(() -> socket("kept")).hasMessageContaining("Handshake");
+        assertThat(create("kept", "['read']").toString()).contains("exists");
+
+        call(OPERATOR, "token.create", "{'name':'kept','confirm':true}");
+        call(OPERATOR, "token.revoke", "['leaked']");
+        change(OPERATOR, "waiting", "'scopes':['read']");
+        for (int run = 0; run < 2; run++) {
+            JsonNode list = call("kept", "token.list", "[]");
+            assertThat(list.findValuesAsText("name")).containsExactly("kept", "waiting");
+            assertThat(list.at("/result/disabled")).hasToString("[\"waiting\"]");
+            assertThat(post("waiting", "chain.head", "[]").statusCode()).isEqualTo(401);
+            stop();
+            start();
+        }
+    }
+
+    /** As when the previous release, which sees no disabled token, has created it again. */
+    @Test
+    void anEnabledTokenHidesADisabledOneOfItsNameAndItsRevocationRemovesBoth() throws IOException {
+        create("ci", "['read']");
+        stop();
+        Path disabled = Files.createDirectory(Tokens.disabledDirectory(directory));
+        Files.copy(directory.resolve("tokens/ci.json"), disabled.resolve("ci.json"));
+        start();
+
+        assertThat(call("ci", "chain.head", "[]").has("result")).isTrue();
+        call(OPERATOR, "token.revoke", "['ci']");
+        assertThat(disabled).isEmptyDirectory();
+    }
+
     @Test
     void invalidAndDuplicateTokensAreRefused() {
         create("ci", "['read']");
@@ -183,7 +308,7 @@ class TokenScopesTest extends TokenFixture {
             @RpcFunction("new.method")
             @Doc("Its author forgot the scope.")
             TokenList method() {
-                return new TokenList(List.of());
+                return new TokenList(List.of(), Optional.empty());
             }
         };
 

@@ -68,6 +68,11 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
         }
     }
 
+    /** These rights or, if the token's scopes have changed since, its present ones. */
+    public Rights current() {
+        return token.map(Tokens.Entry::rights).orElse(this);
+    }
+
     /** The scope that allows votes as this instance. */
     public static String voteAs(String instance) {
         return VOTE_AS + instance;

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -95,8 +96,20 @@ record TokenDirectory(Path path) {
     }
 
     void delete(String name) throws IOException {
-        Files.deleteIfExists(file(name));
-        PrivateFile.syncDirectory(path); // or a power failure could bring the token back
+        if (Files.deleteIfExists(file(name))) {
+            PrivateFile.syncDirectory(path); // or a power failure could bring the token back
+        }
+    }
+
+    /** Where the tokens are that wait for their confirmation. Release 0.7.0 does not look there, and so refuses them too. */
+    TokenDirectory disabled() {
+        return new TokenDirectory(path.resolve("disabled"));
+    }
+
+    /** Moves a token here from {@link #disabled}. */
+    void enable(String name) throws IOException {
+        Files.move(disabled().file(name), file(name), StandardCopyOption.ATOMIC_MOVE);
+        PrivateFile.syncDirectory(path);
     }
 
     private Path file(String name) {

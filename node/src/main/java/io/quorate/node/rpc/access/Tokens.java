@@ -19,13 +19,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
- * The tokens that a node accepts. A change holds as soon as its method returns. Thread-safe; only {@link #create},
- * {@link #redeem} and {@link #revoke} block.
+ * The tokens that a node accepts. A change holds as soon as its method returns. Thread-safe; only the methods that
+ * change a token block.
  *
  * <p>A secret has 256 random bits, so a plain hash protects it. It is looked up by that hash, so the time of the
  * look-up says nothing about it.
  *
  * <p>An expired token is kept until it is revoked, so that its holder learns why it is refused.
+ *
+ * <p>A token from a backup may have been revoked since, so it is disabled until the operator confirms it.
  *
  * <p>A session begins as an invitation: a token whose secret gives no rights, and can be exchanged once for one that
  * does.
@@ -49,12 +51,25 @@ public final class Tokens {
     public sealed interface Invalid {
         /** The reason in words for the token's holder. */
         String text();
+
+        /** The reason in a word, for metrics. */
+        String label();
+
+        /** The reason, and what the holder can do. */
+        default String withAdvice() {
+            return text() + ": ask the node's operator for a new one";
+        }
     }
 
     private record Revoked() implements Invalid {
         @Override
         public String text() {
             return "the token was revoked";
+        }
+
+        @Override
+        public String label() {
+            return "unknown";
         }
     }
 
@@ -63,17 +78,44 @@ public final class Tokens {
         public String text() {
             return "the token expired at " + at;
         }
+
+        @Override
+        public String label() {
+            return "expired";
+        }
     }
 
-    /** A token that is, or was, valid. */
+    private record Disabled(String name) implements Invalid {
+        @Override
+        public String text() {
+            return "the token is disabled, because it was restored from a backup";
+        }
+
+        @Override
+        public String label() {
+            return "disabled";
+        }
+
+        @Override
+        public String withAdvice() {
+            return text() + ": ask the node's operator to confirm it (quorate token create " + name + " --confirm)";
+        }
+    }
+
+    /** A token that the node has or had. Open connections keep it, and so see each change. */
     public static final class Entry {
-        private final Token token;
-        private final Rights rights;
+        private volatile Token token;
+        private volatile Rights rights;
+        private volatile boolean disabled;
         private volatile boolean revoked;
 
         private Entry(Token token) {
             this.token = token;
-            this.rights = new Rights(Optional.of(this), new HashSet<>(token.scopes()));
+            this.rights = rightsOf(token);
+        }
+
+        private Rights rightsOf(Token described) {
+            return new Rights(Optional.of(this), new HashSet<>(described.scopes()));
         }
 
         public String name() {
@@ -97,7 +139,11 @@ public final class Tokens {
             if (revoked) {
                 return Optional.of(new Revoked());
             }
-            return token.isExpiredAt(now) ? token.expiry().map(Expired::new) : Optional.empty();
+            Token present = token;
+            if (present.isExpiredAt(now)) {
+                return present.expiry().map(Expired::new);
+            }
+            return disabled ? Optional.of(new Disabled(present.name())) : Optional.empty();
         }
 
         private void revoke() {
@@ -123,6 +169,7 @@ public final class Tokens {
         TokenDirectory directory = new TokenDirectory(path);
         Tokens tokens = new Tokens(Optional.of(directory));
         directory.forEach(tokens::add);
+        directory.disabled().forEach(tokens::addDisabled);
         return tokens;
     }
 
@@ -140,9 +187,18 @@ public final class Tokens {
                         this::add);
     }
 
-    private void add(TokenDirectory.Stored stored) {
+    private Entry add(TokenDirectory.Stored stored) {
         checkNew(stored.token(), stored.sha256());
-        byHash.put(stored.sha256(), new Entry(stored.token()));
+        Entry entry = new Entry(stored.token());
+        byHash.put(stored.sha256(), entry);
+        return entry;
+    }
+
+    /** A restore into a base path in use can bring back a token whose name or secret another one has by now. That one counts. */
+    private void addDisabled(TokenDirectory.Stored stored) {
+        if (hashOf(stored.token().name()).isEmpty() && !byHash.containsKey(stored.sha256())) {
+            add(stored).disabled = true;
+        }
     }
 
     /** Adds the operator's token, which is not stored, and returns this. */
@@ -179,6 +235,7 @@ public final class Tokens {
     public synchronized Optional<Token> redeem(String invitation, String secret, Instant now) throws IOException {
         Entry invited = byHash.get(hash(invitation));
         if (invited == null
+                || invited.disabled
                 || now.toEpochMilli() >= invited.token.invitationExpiresMillis().orElse(Long.MIN_VALUE)) {
             return Optional.empty();
         }
@@ -208,11 +265,24 @@ public final class Tokens {
                 .toList();
     }
 
+    /** The names of the tokens that wait for their confirmation, in order. */
+    public List<String> disabled() {
+        return byHash.values().stream()
+                .filter(entry -> entry.disabled)
+                .map(Entry::name)
+                .sorted()
+                .toList();
+    }
+
     /**
-     * The room for more tokens, and the time until the next ones expire. It names none, as only admins may list them.
+     * The room for more tokens, the time until the next ones expire, and the part that is enabled. It names no token, as only
+     * admins may list them.
      */
     public List<Headroom> headroom(Instant now) {
         List<Token> all = list();
+        long unconfirmed = byHash.values().stream()
+                .filter(entry -> entry.disabled && !entry.token.isExpiredAt(now))
+                .count();
         List<Lifetime> running = all.stream()
                 .filter(token -> !token.isExpiredAt(now)
                         && token.invitationExpiresMillis().isEmpty())
@@ -245,7 +315,16 @@ public final class Tokens {
                         soon.isEmpty() ? Headroom.Level.ENOUGH : Headroom.Level.LOW,
                         "tokens and sessions that expire soon: " + soon.size()
                                 + (soon.isEmpty() ? "" : ", the first at " + soon.get(0)),
-                        "find them with quorate token list, give their holders new ones, and revoke the old ones"));
+                        "find them with quorate token list, and replace them, or extend them with quorate token create NAME --change"
+                                + " --expires WHEN"),
+                new Headroom(
+                        "enabled_tokens",
+                        1 - (double) unconfirmed / Math.max(1, all.size()),
+                        unconfirmed == 0 ? Headroom.Level.ENOUGH : Headroom.Level.LOW,
+                        "tokens and sessions that are disabled, because they were restored from a backup: "
+                                + unconfirmed,
+                        "find them with quorate token list, revoke those that you had revoked since the backup, and enable the"
+                                + " others with quorate token create --confirm-all"));
     }
 
     private record Lifetime(Instant start, Instant end) {
@@ -276,17 +355,93 @@ public final class Tokens {
     }
 
     /**
+     * Changes a token, and returns it. Its secret stays, and so does whether it is disabled.
+     *
+     * @param editor the caller's token, if it sent one
+     * @return empty if there is no token of that name
+     * @throws IllegalArgumentException if the token is a session, or would be invalid, expired, or outlive its editor
+     */
+    public synchronized Optional<Token> change(String name, Change change, Optional<Entry> editor, Instant now)
+            throws IOException {
+        Optional<Token> changed = preview(name, change, editor, now);
+        if (changed.isPresent()) {
+            String sha256 = hashOf(name).orElseThrow();
+            Entry entry = named(name).orElseThrow();
+            if (directory.isPresent()) {
+                (entry.disabled ? directory.get().disabled() : directory.get())
+                        .replace(new TokenDirectory.Stored(changed.get(), sha256));
+            }
+            entry.rights = entry.rightsOf(changed.get());
+            entry.token = changed.get();
+        }
+        return changed;
+    }
+
+    /** The new scopes and expiry of a token. What is empty stays as it is. */
+    public record Change(Optional<List<String>> scopes, Optional<Long> expiresMillis) {}
+
+    /** Checks and returns what {@link #change} would, and changes nothing. */
+    public synchronized Optional<Token> preview(String name, Change change, Optional<Entry> editor, Instant now) {
+        return named(name).map(entry -> {
+            Token old = entry.token;
+            require(
+                    old.person().isEmpty(),
+                    "token \"" + name + "\" is a person's session, which cannot be changed: invite the person again");
+            // Whoever looks for the work of a leaked token must find both what it has created and what it has changed.
+            String editorName = editor.map(Entry::name).orElse(OPERATOR);
+            boolean isNamed = List.of(old.createdBy().split(",", -1)).contains(editorName);
+            Token token = new Token(
+                    name,
+                    change.scopes().orElse(old.scopes()),
+                    old.createdMillis(),
+                    isNamed ? old.createdBy() : old.createdBy() + "," + editorName,
+                    change.expiresMillis().or(old::expiresMillis),
+                    Optional.empty(),
+                    Optional.empty());
+            var unused = entry.rightsOf(token);
+            checkExpiry(token, now);
+            editor.ifPresent(caller -> checkCreator(caller, token));
+            return token;
+        });
+    }
+
+    /** @throws IllegalArgumentException if the token has expired */
+    public static void checkExpiry(Token token, Instant now) {
+        require(!token.isExpiredAt(now), "the expiry must be in the future: the node's time is " + now);
+    }
+
+    /**
+     * Enables a token, unless it is enabled, and returns it; empty if there is none of that name.
+     *
+     * @param caller the caller's token, if it sent one
+     * @throws IllegalArgumentException if it would outlive that one
+     */
+    public synchronized Optional<Token> confirm(String name, Optional<Entry> caller) throws IOException {
+        Optional<Entry> entry = named(name);
+        if (entry.isPresent() && entry.get().disabled) {
+            caller.ifPresent(own -> checkCreator(own, entry.get().token));
+            directory.orElseThrow().enable(name);
+            entry.get().disabled = false;
+        }
+        return entry.map(Entry::token);
+    }
+
+    private Optional<Entry> named(String name) {
+        return hashOf(name).filter(any -> !name.equals(OPERATOR)).map(byHash::get);
+    }
+
+    /**
      * Runs under the lock, so that the list of tokens after a revocation has all that the revoked token ever creates.
      */
     private static void checkCreator(Entry creator, Token token) {
-        require(!creator.revoked, "a revoked token cannot create another");
+        require(!creator.revoked, "a revoked token cannot create or change another");
         // Otherwise the holder of an admin token could undo its expiry.
         creator.token
                 .expiry()
                 .ifPresent(limit -> require(
                         token.isExpiredAt(limit),
-                        "a token cannot outlive the token that creates it: give it an expiry of " + limit
-                                + " or earlier"));
+                        "a token cannot outlive the token that creates, changes or confirms it: give it an expiry of "
+                                + limit + " or earlier"));
     }
 
     private void checkNew(Token token, String sha256) {
@@ -296,11 +451,16 @@ public final class Tokens {
                         + " digit");
         require(!token.name().equals(OPERATOR), "the name \"operator\" is reserved: choose another");
         require(HASH.matcher(sha256).matches(), "a hash has 64 lower-case hexadecimal digits");
-        require(
-                hashOf(token.name()).isEmpty(),
-                "token \"" + token.name() + "\" exists: revoke it, or choose another name");
+        require(hashOf(token.name()).isEmpty(), exists(token.name()));
         require(!byHash.containsKey(sha256), "another token has this secret: use a new one");
         require(byHash.size() <= MAX_TOKENS, "this node has too many tokens: revoke one");
+    }
+
+    /** Why a new token cannot have the name of another. */
+    public static String exists(String name) {
+        return "token \"" + name
+                + "\" exists: choose another name, or change that token in place (quorate token create " + name
+                + " --change)";
     }
 
     private static void require(boolean condition, String problem) {
@@ -319,6 +479,7 @@ public final class Tokens {
                 hashOf(name).filter(any -> !name.equals(OPERATOR)).map(byHash::remove);
         entry.ifPresent(Entry::revoke);
         if (entry.isPresent() && directory.isPresent()) {
+            directory.get().disabled().delete(name);
             directory.get().delete(name);
         }
         return entry.map(revoked -> revoked.token);
@@ -334,5 +495,10 @@ public final class Tokens {
     /** The directory in which a node keeps its tokens. */
     public static Path directory(Path basePath) {
         return basePath.resolve("tokens");
+    }
+
+    /** The directory in which a node keeps the tokens that wait for their confirmation. */
+    public static Path disabledDirectory(Path basePath) {
+        return new TokenDirectory(directory(basePath)).disabled().path();
     }
 }

@@ -71,7 +71,7 @@ public final class Subscriber {
 
         @Override
         public Rights rights() {
-            return rights;
+            return rights.current();
         }
 
         @Override

@@ -83,12 +83,12 @@ final class AccessPolicy {
     /** The response to a caller that {@link #identify} does not know. Counts the refusal. */
     HttpAnswer unauthorized(HttpHead head) {
         List<String> sent = secrets(head);
-        metrics.refusedToken(sent.isEmpty() ? "missing" : known(sent).isEmpty() ? "unknown" : "expired");
+        Optional<Tokens.Invalid> invalid = known(sent).flatMap(this::whyInvalid);
+        metrics.refusedToken(
+                sent.isEmpty() ? "missing" : invalid.map(Tokens.Invalid::label).orElse("unknown"));
         String reason = sent.isEmpty()
                 ? "a bearer token is required: the node's operator creates one with quorate token create"
-                : known(sent)
-                        .flatMap(this::whyInvalid)
-                        .map(why -> why.text() + ": ask the node's operator for a new one")
+                : invalid.map(Tokens.Invalid::withAdvice)
                         .orElse("invalid token: it is revoked, or of another node, or an operator token from before a"
                                 + " restart");
         return HttpAnswer.text(HttpResponseStatus.UNAUTHORIZED, reason).with("WWW-Authenticate", "Bearer");

@@ -43,34 +43,86 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
 
     private static final Pattern PERSON = Pattern.compile("[!-~]+( [!-~]+)*");
 
-    @RpcFunction(value = "token.create", errors = ErrorCode.STORAGE_FAILED)
-    @Doc("Adds a named token to this node.")
+    @RpcFunction(
+            value = "token.create",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STORAGE_FAILED})
+    @Doc(
+            "Adds a named token to this node, or changes or confirms one that it has. A change holds at once, also for open"
+                    + " WebSockets.")
     Token create(
             @Doc("a name for the token") @Values(min = 1, max = 64) String name,
-            @Doc("the SHA-256 hash, in hexadecimal, of a secret text with 256 random bits") @Values(min = 64, max = 64)
-                    String sha256,
             @Doc(
-                            "each is read, relay, submit, vote:INSTANCE, write:INSTANCE, append:LOG, append:INSTANCE:LOG, call:MODULE, call:INSTANCE:MODULE, attest:@NAME or admin")
+                            "the SHA-256 hash, in hexadecimal, of a secret text with 256 random bits; required for a new token, and"
+                                    + " refused otherwise")
+                    @Values(min = 64, max = 64)
+                    Optional<String> sha256,
+            @Doc(
+                            "each is read, relay, submit, vote:INSTANCE, write:INSTANCE, append:LOG, append:INSTANCE:LOG, call:MODULE, call:INSTANCE:MODULE, attest:@NAME or admin; required for a new token")
                     @Values(min = 1, max = 256)
-                    List<String> scopes,
+                    Optional<List<String>> scopes,
             @Doc("when the token expires, in milliseconds since 1970")
-                    @Values(min = 0, max = LATEST_EXPIRY, fallback = "it never expires")
+                    @Values(min = 0, max = LATEST_EXPIRY, fallback = "a new token never expires")
                     Optional<Long> expiresMillis,
+            @Doc(
+                            "gives the existing token of this name these scopes or this expiry, and keeps its secret and what is omitted")
+                    @Values(fallback = "false")
+                    boolean change,
+            @Doc("with change: only checks the change, and returns what the token would be") @Values(fallback = "false")
+                    boolean dryRun,
+            @Doc("enables the token of this name, which was restored from a backup; takes no other parameter")
+                    @Values(fallback = "false")
+                    boolean confirm,
             Arguments call)
             throws RpcException {
+        Optional<List<String>> completed = scopes.map(all -> all.stream()
+                .map(scope -> Rights.completed(scope, name, fullName))
+                .distinct()
+                .sorted()
+                .toList());
+        if (dryRun && !change) {
+            throw Arguments.invalid("dryRun", "requires \"change\"");
+        }
+        if (confirm) {
+            if (change || sha256.isPresent() || scopes.isPresent() || expiresMillis.isPresent()) {
+                throw Arguments.invalid("confirm", "takes no other parameter than \"name\"");
+            }
+            return confirm(name, call);
+        }
+        if (change) {
+            if (sha256.isPresent()) {
+                throw Arguments.invalid("sha256", "cannot be combined with \"change\", which keeps the secret");
+            }
+            return change(name, new Tokens.Change(completed, expiresMillis), dryRun, call);
+        }
+        String hash = sha256.orElseThrow(() -> Arguments.invalid("sha256", "is required"));
         Token token = new Token(
                 name,
-                scopes.stream()
-                        .map(scope -> Rights.completed(scope, name, fullName))
-                        .distinct()
-                        .sorted()
-                        .toList(),
+                completed.orElseThrow(() -> Arguments.invalid("scopes", "is required")),
                 clock.millis(),
                 callerOf(call),
                 expiresMillis,
                 Optional.empty(),
                 Optional.empty());
-        return add(token, sha256, call);
+        return add(token, hash, call);
+    }
+
+    private Token change(String name, Tokens.Change change, boolean dryRun, Arguments call) throws RpcException {
+        Optional<Tokens.Entry> editor = call.caller().rights().token();
+        Token token = store(() -> dryRun
+                        ? tokens.preview(name, change, editor, clock.instant())
+                        : tokens.change(name, change, editor, clock.instant()))
+                .orElseThrow(() -> unknown(name));
+        if (!dryRun) {
+            log(token, "changed", call);
+        }
+        return token;
+    }
+
+    private Token confirm(String name, Arguments call) throws RpcException {
+        Token token = store(() -> tokens.confirm(name, call.caller().rights().token()))
+                .orElseThrow(() -> unknown(name));
+        log(token, "confirmed", call);
+        return token;
     }
 
     @RpcFunction(value = "token.invite", errors = ErrorCode.STORAGE_FAILED)
@@ -112,9 +164,22 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
     }
 
     private Token add(Token token, String sha256, Arguments call) throws RpcException {
-        try {
-            checkExpiry(token);
+        Token added = store(() -> {
+            Tokens.checkExpiry(token, Instant.ofEpochMilli(token.createdMillis()));
             tokens.create(token, sha256, call.caller().rights().token());
+            return token;
+        });
+        log(added, "created", call);
+        return added;
+    }
+
+    private interface Storing<T> {
+        T run() throws IOException;
+    }
+
+    private static <T> T store(Storing<T> step) throws RpcException {
+        try {
+            return step.run();
         } catch (IllegalArgumentException e) {
             throw RpcError.of(ErrorCode.INVALID_PARAMS, String.valueOf(e.getMessage()))
                     .asException();
@@ -122,20 +187,16 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
             throw RpcError.of(ErrorCode.STORAGE_FAILED, "cannot store the token: " + FileErrors.reason(e))
                     .asException();
         }
-        LOG.info(
-                "token {} created by {}, with the scopes {}{}",
-                token.name(),
-                token.createdBy(),
-                token.scopes(),
-                token.expiry().map(time -> ", valid until " + time).orElse(""));
-        return token;
     }
 
-    private static void checkExpiry(Token token) {
-        Instant now = Instant.ofEpochMilli(token.createdMillis());
-        if (token.isExpiredAt(now)) {
-            throw new IllegalArgumentException("the expiry must be in the future: the node's time is " + now);
-        }
+    private static void log(Token token, String what, Arguments call) {
+        LOG.info(
+                "token {} {} by {}, with the scopes {}{}",
+                token.name(),
+                what,
+                callerOf(call),
+                token.scopes(),
+                token.expiry().map(time -> ", valid until " + time).orElse(""));
     }
 
     private static String callerOf(Arguments call) {
@@ -143,9 +204,9 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
     }
 
     @RpcFunction("token.list")
-    @Doc("The named tokens of this node, including expired ones, without their secrets.")
+    @Doc("The named tokens of this node, including expired and disabled ones, without their secrets.")
     TokenList list() {
-        return new TokenList(tokens.list());
+        return new TokenList(tokens.list(), Optional.of(tokens.disabled()).filter(names -> !names.isEmpty()));
     }
 
     @RpcFunction(
@@ -170,7 +231,7 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
         return RpcError.of(
                         ErrorCode.NOT_FOUND,
                         name.equals(Tokens.OPERATOR)
-                                ? "the operator's token cannot be revoked: restart the node, which replaces it"
+                                ? "the operator's token cannot be revoked or changed: restart the node, which replaces it"
                                 : "this node has no token \"" + QuotedName.shown(name) + "\": see quorate token list")
                 .asException();
     }

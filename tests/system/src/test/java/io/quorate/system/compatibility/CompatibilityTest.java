@@ -75,7 +75,8 @@ class CompatibilityTest {
                 .startsWith("valid: ");
         if (hasExportAndBackup) {
             String restore = "key restore --in DIR/node.backup --dir DIR/new --passphrase-file DIR/passphrase";
-            assertThat(Cli.succeed(directory, restore)).contains("monitor", "shop");
+            assertThat(Cli.succeed(directory, restore)).contains("disabled  monitor", "disabled  shop");
+            assertThat(directory.resolve("new/data/tokens")).isDirectoryNotContaining("glob:**.json");
             for (String file : List.of("node.toml", "genesis.json", "data/keystore/consensus.json")) {
                 assertThat(directory.resolve("new").resolve(file)).hasSameBinaryContentAs(directory.resolve(file));
             }

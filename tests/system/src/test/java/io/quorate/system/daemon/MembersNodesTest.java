@@ -45,6 +45,12 @@ class MembersNodesTest {
             assertThat(second.succeed("log append orders two --id 2" + token)).contains("entry 2 to old/orders");
             second.succeed("token create till --scope append:sales --from " + exact);
             assertThat(second.succeed(sale)).contains("entry 1 to old/sales");
+            String more = "token create till --change --scope append:sales,append:refunds";
+            assertThat(second.run(more).err()).contains("nothing was changed", "first change the token at the node");
+            old.succeed(more);
+            second.awaitBlockAbove(old.height());
+            second.succeed(more);
+            second.succeed("log append refunds x --rpc-token-file " + exact);
             old.succeed("log share partners --writers successor --retention 1d");
             successor.awaitBlockAbove(old.height());
             Path depot = successor.file("depot.token");

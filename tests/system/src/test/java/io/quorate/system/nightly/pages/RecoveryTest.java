@@ -100,8 +100,10 @@ class RecoveryTest {
         String write = giveServicesTo(two);
         loseDisk(two);
         two.follow("rm tls-cert.pem tls-key.pem counter.jar");
-        assertThat(two.follow(lines(Step.RESTORE))).contains("token     shop (write:validator-2/shop)");
+        assertThat(two.follow(lines(Step.RESTORE))).contains("disabled  shop (write:validator-2/shop)");
         awaitBlocks(two);
+        assertThat(two.run(write).err()).contains("quorate token create shop --confirm");
+        two.succeed("token create --confirm-all");
         two.succeed(write);
         two.follow(lines(Step.CHECK_VOTES));
 

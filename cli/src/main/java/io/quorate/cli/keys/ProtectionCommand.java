@@ -117,8 +117,12 @@ record ProtectionCommand(Terminal terminal) {
         ProtectionFile history(Consumer<Consumer<Entry>> journal) {
             List<Entry> votes = new ArrayList<>();
             journal.accept(entry -> {
-                if (entry instanceof Entry.Signed || entry instanceof Entry.Floor) {
+                if (entry instanceof Entry.Signed || entry instanceof Entry.Floor || entry instanceof Entry.Doubt) {
                     votes.add(entry);
+                } else if (entry.equals(Entry.Silenced.UNTIL_RESUMED)) {
+                    throw OperatorException.failure(
+                            "this validator has found another node with its key, whose votes its"
+                                    + " history lacks: stop that node permanently, run quorate key protection resume, and repeat this command");
                 }
             });
             return ProtectionFile.of(chainId(), validator(), votes);
@@ -206,6 +210,9 @@ record ProtectionCommand(Terminal terminal) {
                 .filter(vote -> vote.subject().round().isAfter(floor))
                 .filter(vote -> !own.signed().contains(vote))
                 .toList();
+        if (history.incomplete()) {
+            journal.append(new Entry.Doubt());
+        }
         journal.append(new Entry.Floor(floor));
         votes.forEach(vote -> journal.append(new Entry.Signed(vote)));
         journal.sync();
@@ -217,7 +224,7 @@ record ProtectionCommand(Terminal terminal) {
             header = "Resume signing after a duplicate key was detected, or discard the votes of one round.",
             description = {
                 "",
-                "A validator stops signing until the next epoch when another node uses its key. Stop the"
+                "A validator stops signing when another node uses its key. Stop the"
                         + " other node permanently, then resume this one.",
                 "",
                 "With --round, the validator discards its votes of that round and may sign there again."
@@ -276,6 +283,10 @@ record ProtectionCommand(Terminal terminal) {
                 }
             });
             discarded.ifPresent(one -> kept.add(new Entry.Resumed(one)));
+            if (found[0]) {
+                // The journal lacks the votes of the other node.
+                kept.add(new Entry.Doubt());
+            }
             journal.replace(kept);
             return found[0];
         });

@@ -22,8 +22,11 @@ import java.util.TreeMap;
 
 /**
  * A validator's signing history on one chain, to be moved to another machine. Stored as a JSON object.
+ *
+ * @param incomplete whether the key may have signed further votes
  */
-record ProtectionFile(ChainId chain, Optional<PublicKey> validator, Round floor, List<Vote> signed) {
+record ProtectionFile(
+        ChainId chain, Optional<PublicKey> validator, Round floor, List<Vote> signed, boolean incomplete) {
     static final String FORMAT = "quorate-signing-history-1";
 
     ProtectionFile {
@@ -47,7 +50,8 @@ record ProtectionFile(ChainId chain, Optional<PublicKey> validator, Round floor,
                 floor,
                 signed.values().stream()
                         .filter(vote -> vote.subject().round().isAfter(lowest))
-                        .toList());
+                        .toList(),
+                entries.contains(new Entry.Doubt()));
     }
 
     /** The highest signed round: the validator signed nothing above it. */
@@ -70,7 +74,10 @@ record ProtectionFile(ChainId chain, Optional<PublicKey> validator, Round floor,
             Optional<PublicKey> consensusPublicKey,
 
             @Doc("nothing is signed at or below this round") Position floor,
-            @Doc("the votes above the floor") List<SignedVote> signed) {}
+            @Doc("the votes above the floor") List<SignedVote> signed,
+
+            @Doc("true if the key may have signed further votes; otherwise absent")
+            Optional<Boolean> incomplete) {}
 
     private record Position(
             @Doc("of the round") @Values(min = 0) Epoch epoch,
@@ -127,7 +134,8 @@ record ProtectionFile(ChainId chain, Optional<PublicKey> validator, Round floor,
                 chain,
                 validator,
                 Position.of(floor),
-                signed.stream().map(SignedVote::of).toList()));
+                signed.stream().map(SignedVote::of).toList(),
+                incomplete ? Optional.of(true) : Optional.empty()));
     }
 
     /**
@@ -141,6 +149,7 @@ record ProtectionFile(ChainId chain, Optional<PublicKey> validator, Round floor,
                 content.chainId,
                 content.consensusPublicKey,
                 content.floor.toRound(),
-                content.signed.stream().map(SignedVote::toVote).toList());
+                content.signed.stream().map(SignedVote::toVote).toList(),
+                content.incomplete.orElse(false));
     }
 }

@@ -16,7 +16,6 @@ import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
@@ -110,6 +109,16 @@ class ProtectionTest {
     }
 
     @Test
+    void aHistoryThatMayLackVotesIsStillDoubtedAfterTheMove() {
+        journal(from, floor(1, 4), new Entry.Doubt());
+
+        assertThat(run("export", from, "local", "--out").status()).isZero();
+        assertThat(run("import", to, "local", "--in").status()).isZero();
+
+        assertThat(journal(to)).containsExactly(new Entry.Doubt(), floor(1, 4));
+    }
+
+    @Test
     void importKeepsTheVotesOfBothHistories() {
         storeKey(from, KEY);
         Entry old = signed(VoteSubject.nullify(Round.of(1, 3)));
@@ -140,13 +149,14 @@ class ProtectionTest {
     @Test
     void aSilencedValidatorIsResumed() {
         Entry vote = signed(VoteSubject.nullify(Round.of(1, 6)));
-        journal(from, floor(1, 4), vote, new Entry.Silenced(new Epoch(1)));
+        journal(from, floor(1, 4), vote, Entry.Silenced.UNTIL_RESUMED);
+        assertThat(run("export", from, "local", "--out").err()).contains("has found another node with its key");
 
         CommandResult commandResult =
                 CommandResult.of("key", "protection", "resume", "--base-path", from.toString(), "--chain", "local");
 
         assertThat(commandResult.out()).contains("will resume signing when it is started");
-        assertThat(journal(from)).containsExactly(floor(1, 4), vote);
+        assertThat(journal(from)).containsExactly(floor(1, 4), vote, new Entry.Doubt());
     }
 
     @Test
@@ -277,7 +287,8 @@ class ProtectionTest {
                 List.of(
                         vote(VoteSubject.notarize(Round.of(1, 5), new View(4), BLOCK)),
                         vote(VoteSubject.finalize(Round.of(1, 5), new View(4), BLOCK)),
-                        vote(VoteSubject.nullify(Round.of(1, 6)))));
+                        vote(VoteSubject.nullify(Round.of(1, 6)))),
+                true);
 
         assertThat(ProtectionFile.parse(bytes(history))).isEqualTo(history);
         assertThat(history.highest()).isEqualTo(Round.of(1, 6));
@@ -291,7 +302,11 @@ class ProtectionTest {
     void anInvalidHistoryIsRefused() {
         String good = new String(
                 bytes(new ProtectionFile(
-                        CHAIN, Optional.empty(), Round.of(1, 4), List.of(vote(VoteSubject.nullify(Round.of(1, 6)))))),
+                        CHAIN,
+                        Optional.empty(),
+                        Round.of(1, 4),
+                        List.of(vote(VoteSubject.nullify(Round.of(1, 6)))),
+                        false)),
                 StandardCharsets.UTF_8);
         for (String bad : List.of(
                 "",

@@ -144,8 +144,7 @@ final class VotingFindings {
                         text,
                         "stop the duplicate permanently."
                                 + " If this node is the one to keep, stop it too, run quorate key"
-                                + " protection resume --base-path DIR --chain CHAIN, and restart it;"
-                                + " otherwise it resumes signing in the next epoch"));
+                                + " protection resume --base-path DIR --chain CHAIN, and restart it"));
             case WRONG_KEY ->
                 Optional.of(FindingCode.WRONG_KEY.found(
                         text,

@@ -88,13 +88,12 @@ public final class LogObserver implements Observer {
     }
 
     @Override
-    public void silenced(Epoch epoch, String proof) {
+    public void silenced(String proof) {
         LOG.error(
-                "another node runs with this validator's key: {}. This node has stopped signing for epoch {},"
-                        + " even after a restart. Stop one of the two nodes; if the other one is gone, stop this one, "
+                "another node runs with this validator's key: {}. This node signs nothing more, even after a restart."
+                        + " Stop one of the two nodes permanently; if this one is to be kept, stop it too, "
                         + "run 'quorate key protection resume', and start it again",
-                proof,
-                epoch);
+                proof);
     }
 
     @Override

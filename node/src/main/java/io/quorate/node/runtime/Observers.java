@@ -5,7 +5,6 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
@@ -163,8 +162,8 @@ final class Observers implements Observer {
     }
 
     @Override
-    public void silenced(Epoch epoch, String proof) {
-        forEach(observer -> observer.silenced(epoch, proof));
+    public void silenced(String proof) {
+        forEach(observer -> observer.silenced(proof));
     }
 
     @Override

@@ -18,9 +18,13 @@ import io.quorate.storage.journal.JournalLimits;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Opens what a node has on disk: the base path, the keys, the block store and the signing journal. */
 final class StorageWiring {
+    private static final Logger LOG = LoggerFactory.getLogger("quorate.storage");
+
     final BasePath base;
     final NodeKeys keys;
     final SnapshotService.Setup sync;
@@ -62,6 +66,12 @@ final class StorageWiring {
                 opener.open(sync, () -> PeerNetworks.create(config, keys, scheme, node.limits), onLongStep));
         resources.add(this::flushIfAsked);
         this.journal = resources.add(FileSigningJournal.open(base, node.genesis.chain(), JournalLimits.DEFAULT));
+        if (journal.isCopy() && config.identity().validator()) {
+            LOG.warn(
+                    "the signing journal in {} is a copy, and may lack this validator's latest votes: make sure that the node"
+                            + " from which it was copied can never start again (docs/operate/lost-disk.md)",
+                    base.journal());
+        }
         this.diskReserve = DiskReserve.of(base.database(), store::workingBytes);
         this.diskMonitor = new DiskMonitor(store::unfinishedWrite, store::damage);
     }

@@ -2,7 +2,6 @@ package io.quorate.protocol.port;
 
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.NullifyReason;
@@ -79,10 +78,8 @@ public interface Observer {
             List<Application.Event> events,
             Optional<Certificate> certificate) {}
 
-    /**
-     * Another node runs with this replica's key, so this replica stops signing in this epoch; {@code proof} says why.
-     */
-    default void silenced(Epoch epoch, String proof) {}
+    /** Another node runs with this replica's key, so this replica stops signing; {@code proof} says why. */
+    default void silenced(String proof) {}
 
     /** The halt height is final, and a quorum has reported it: the replica may be stopped. */
     default void halted(Height height) {}

@@ -58,6 +58,8 @@ public interface SigningJournal {
 
             void onResumed(Resumed entry);
 
+            void onDoubt(Doubt entry);
+
             void onFloor(Floor entry);
         }
 
@@ -93,8 +95,14 @@ public interface SigningJournal {
             }
         }
 
-        /** Another node signs with this replica's key, so this replica signs nothing in this epoch. */
+        /**
+         * Another node signs with this replica's key, so this replica signs nothing unless the epoch is over. In the journal of a
+         * signer, the epoch is closed.
+         */
         record Silenced(Epoch epoch) implements Entry {
+            /** The silence that only the operator ends. */
+            public static final Silenced UNTIL_RESUMED = new Silenced(new Epoch(Long.MAX_VALUE));
+
             @Override
             public void accept(Visitor visitor) {
                 visitor.onSilenced(this);
@@ -106,6 +114,14 @@ public interface SigningJournal {
             @Override
             public void accept(Visitor visitor) {
                 visitor.onResumed(this);
+            }
+        }
+
+        /** The key may have signed votes that this journal lacks. */
+        record Doubt() implements Entry {
+            @Override
+            public void accept(Visitor visitor) {
+                visitor.onDoubt(this);
             }
         }
 

@@ -77,6 +77,7 @@ final class ConsensusEffects implements Effects, Queries {
     private boolean restoring = true;
 
     private final Supplier<ConsensusState> state;
+    private final Consumer<Certificate> onCertificate;
 
     ConsensusEffects(
             ReplicaServices services,
@@ -85,7 +86,8 @@ final class ConsensusEffects implements Effects, Queries {
             RecentProposals proposals,
             TransactionPool pool,
             EvidenceGossip evidenceGossip,
-            Supplier<ConsensusState> state) {
+            Supplier<ConsensusState> state,
+            Consumer<Certificate> onCertificate) {
         this.replicaPorts = services.ports();
         this.observer = replicaPorts.observer();
         this.journal = services.journal();
@@ -104,6 +106,7 @@ final class ConsensusEffects implements Effects, Queries {
         this.sets = StoredEpochs.read(replicaPorts.store(), replicaPorts.application(), genesis);
 
         this.state = state;
+        this.onCertificate = onCertificate;
     }
 
     EpochSets sets() {
@@ -193,6 +196,7 @@ final class ConsensusEffects implements Effects, Queries {
 
     @Override
     public void storeCertificate(Certificate certificate) {
+        onCertificate.accept(certificate);
         keeper.storeCertificate(certificate);
         observer.certified(certificate);
     }

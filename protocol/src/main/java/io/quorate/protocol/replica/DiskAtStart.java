@@ -14,6 +14,7 @@ final class DiskAtStart {
     private Height headAtStart = Height.ZERO;
     private Round finalizedAtStart = Round.GENESIS;
     private boolean journalWasEmpty;
+    private boolean journalIsInDoubt;
     private boolean signerHasVotes;
     private boolean journalLackedVote;
     private boolean othersWereAhead;
@@ -39,6 +40,10 @@ final class DiskAtStart {
         signerHasVotes = true;
     }
 
+    void onDoubt() {
+        journalIsInDoubt = true;
+    }
+
     void onUnknownVote() {
         journalLackedVote = true;
     }
@@ -56,12 +61,13 @@ final class DiskAtStart {
 
     /**
      * Returns whether the key may have cast votes that no journal holds. Missed blocks are no sign of that, because every
-     * restart misses some. Neither is an empty journal in an epoch that began after this process, as that of a new key.
+     * restart misses some. An earlier process cannot have voted in an epoch that began after this one, as that of a new key.
      */
     boolean mayHaveLostVotes(ConsensusState consensus) {
         boolean isOlderThanEpoch =
                 consensus.epoch().time().millis() > startMillis + StartupGuard.MAX_CLOCK_SKEW.toMillis();
-        return journalLackedVote || (journalWasEmpty && !signerHasVotes && !isOlderThanEpoch);
+        boolean mayBeIncomplete = journalIsInDoubt || (journalWasEmpty && !signerHasVotes);
+        return journalLackedVote || (mayBeIncomplete && !isOlderThanEpoch);
     }
 
     /**
@@ -71,6 +77,9 @@ final class DiskAtStart {
     boolean trustsItsBlocks(ConsensusState consensus) {
         // The votes of the earlier process explain a few new blocks.
         long newBlocks = consensus.head().height().number() - headAtStart.number();
-        return consensus.epoch().set().size() == 1 && !journalWasEmpty && newBlocks <= StartupGuard.DOPPELGANGER_VIEWS;
+        return consensus.epoch().set().size() == 1
+                && !journalWasEmpty
+                && !journalIsInDoubt
+                && newBlocks <= StartupGuard.DOPPELGANGER_VIEWS;
     }
 }

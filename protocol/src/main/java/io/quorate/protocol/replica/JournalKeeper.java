@@ -7,10 +7,10 @@ import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.safety.SafetyRules;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +50,13 @@ final class JournalKeeper {
 
     private final List<Certificate> unarchived = new ArrayList<>();
     private Optional<Round> compactedAt = Optional.empty();
-    private Optional<Epoch> silencedIn = Optional.empty();
+    private boolean isSilenced;
+
+    /** Whether the journal may lack votes of the key, and whether it says so. They differ while it is empty, which needs no entry. */
+    private boolean isInDoubt;
+
+    private boolean holdsDoubt;
+
     /** The size of the blocks written since the journal was last compacted. */
     private long storedBytes;
 
@@ -97,6 +103,11 @@ final class JournalKeeper {
         return isNew;
     }
 
+    /** Returns whether a vote of this replica's key with this subject would be new to the journal, and still matter. */
+    boolean lacks(VoteSubject subject) {
+        return safetyRules.lacks(subject);
+    }
+
     /** Returns whether there is no record that anything was ever signed. */
     boolean hasSignedNothing() {
         return safetyRules.isEmpty();
@@ -107,14 +118,37 @@ final class JournalKeeper {
     }
 
     /** Journals that another node signs with this replica's key, so that a restart does not end the silence. */
-    void recordSilence(Epoch epoch) {
-        silencedIn = Optional.of(epoch);
-        journal.append(new Entry.Silenced(epoch));
+    void recordSilence() {
+        isSilenced = true;
+        journal.append(Entry.Silenced.UNTIL_RESUMED);
         outbox.requireSync();
     }
 
-    void restoreSilence(Epoch epoch) {
-        silencedIn = Optional.of(epoch);
+    /** Notes that the journal is empty, so that a compaction does not make it look complete by giving it a floor. */
+    void onEmptyJournal() {
+        isInDoubt = true;
+    }
+
+    /** Journals that the journal may lack votes. This must precede every vote that would make it look complete. */
+    void recordDoubt() {
+        if (!holdsDoubt) {
+            journal.append(new Entry.Doubt());
+            outbox.requireSync();
+        }
+        restoreDoubt();
+    }
+
+    void restoreDoubt() {
+        isInDoubt = true;
+        holdsDoubt = true;
+    }
+
+    /** Ends the doubt. The sync of this step removes its entry by a compaction. */
+    void resolveDoubt() {
+        isInDoubt = false;
+        if (holdsDoubt) {
+            outbox.requireSync();
+        }
     }
 
     /** Makes the step durable with one sync. If the journal is full, it is compacted to its live entries. */
@@ -122,8 +156,9 @@ final class JournalKeeper {
         journal.sync();
         // Compaction rewrites the whole journal, so it must gain something. Until the floor rises, it removes only
         // evicted blocks, and no votes or certificates.
-        if (journal.isFull()
-                && (storedBytes > COMPACTION_THRESHOLD_BYTES || !compactedAt.equals(Optional.of(now.closed())))) {
+        boolean gainsRoom = journal.isFull()
+                && (storedBytes > COMPACTION_THRESHOLD_BYTES || !compactedAt.equals(Optional.of(now.closed())));
+        if (gainsRoom || (holdsDoubt && !isInDoubt)) {
             compactedAt = Optional.of(now.closed());
             compactJournal(now);
         }
@@ -145,6 +180,7 @@ final class JournalKeeper {
         raiseFloor(now.closed());
         journal.replace(live(now, leaves.getOrDefault(false, List.of())));
         storedBytes = 0;
+        holdsDoubt = isInDoubt;
     }
 
     /** Returns the journal entries that a replica needs to continue from here. */
@@ -156,9 +192,12 @@ final class JournalKeeper {
         List<Entry> live = new ArrayList<>();
         // The floor may be above finality, because importing a signing history raises it to that history's floor.
         live.add(new Entry.Floor(safetyRules.floor()));
-        silencedIn
-                .filter(epoch -> !now.round().epoch().isAfter(epoch))
-                .ifPresent(epoch -> live.add(new Entry.Silenced(epoch)));
+        if (isSilenced) {
+            live.add(Entry.Silenced.UNTIL_RESUMED);
+        }
+        if (isInDoubt) {
+            live.add(new Entry.Doubt());
+        }
         safetyRules.resumed().forEach(round -> live.add(new Entry.Resumed(round)));
         safetyRules.votes().forEach(vote -> live.add(new Entry.Signed(vote)));
         blocks.forEach(block -> live.add(new Entry.Stored(block)));

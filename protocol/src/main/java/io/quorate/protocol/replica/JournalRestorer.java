@@ -45,12 +45,17 @@ record JournalRestorer(
 
     @Override
     public void onSilenced(Entry.Silenced entry) {
-        keyGuard.restoreSilence(entry.epoch());
+        keyGuard.restoreSilence(entry);
     }
 
     @Override
     public void onResumed(Entry.Resumed entry) {
         keeper.resume(entry.round());
+    }
+
+    @Override
+    public void onDoubt(Entry.Doubt entry) {
+        keyGuard.restoreDoubt();
     }
 
     @Override

@@ -5,9 +5,10 @@ import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.gossip.HistoryRelay;
 import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Message;
@@ -76,6 +77,9 @@ final class KeyGuard {
     /** The last request that was signed. Peers decide how often they connect, so that must not cost a signature. */
     private Optional<Message.HistoryRequest> signedRequest = Optional.empty();
 
+    /** Whether the journal that is being restored records a silence. Nothing can be appended to it before {@link #start}. */
+    private boolean wasSilenced;
+
     KeyGuard(
             ReplicaConfig config,
             ReplicaPorts replicaPorts,
@@ -98,18 +102,28 @@ final class KeyGuard {
         this.histories = new HistoryRelay(peers, outbox);
     }
 
-    /** Restores from the journal that another node signed with this key in an epoch, unless that epoch is over. */
-    void restoreSilence(Epoch epoch) {
-        if (!consensus.state().round().epoch().isAfter(epoch)) {
-            keeper.restoreSilence(epoch);
-            startup.silence(epoch, SigningChange.Reason.SILENCE_RESTORED);
-        }
+    /** Restores from the journal that another node signs with this key. A silence that was recorded for a past epoch has ended. */
+    void restoreSilence(Entry.Silenced entry) {
+        wasSilenced |= !consensus.state().round().epoch().isAfter(entry.epoch());
+    }
+
+    /** Restores that the journal may lack votes. */
+    void restoreDoubt() {
+        keeper.restoreDoubt();
+        startup.onDoubt(consensus.state());
     }
 
     /**
      * Keeps consensus from voting until the startup guard allows it. The flag says whether the journal held any votes.
      */
     void start(BlockTime now, boolean hasSigningHistory) {
+        if (wasSilenced) {
+            startup.silence(SigningChange.Reason.SILENCE_RESTORED);
+            keeper.recordSilence();
+        }
+        if (!hasSigningHistory) {
+            keeper.onEmptyJournal();
+        }
         startup.start(now, consensus.state(), hasSigningHistory);
         if (!startup.isSigning()) {
             consensus.stopVoting();
@@ -126,6 +140,13 @@ final class KeyGuard {
             startup.takeChange(consensus.state())
                     .ifPresent(change ->
                             outbox.afterStep(() -> replicaPorts.observer().signingChanged(change)));
+        }
+        if (startup.isSigning()) {
+            if (startup.isInDoubt(consensus.state())) {
+                keeper.recordDoubt();
+            } else {
+                keeper.resolveDoubt();
+            }
         }
         if (begins) {
             consensus.resumeVoting(startup.uncertainUpTo());
@@ -223,6 +244,29 @@ final class KeyGuard {
         return unknown;
     }
 
+    /** Adopts votes that other nodes hold. If the journal lacks one, it may lack more. */
+    private List<Vote> adoptFromPeer(List<Vote> votes) {
+        votes.forEach(vote -> doubtUnlessJournaled(vote.subject()));
+        return adopt(votes);
+    }
+
+    /**
+     * Looks for this validator's signature in a new certificate of the current epoch. The answers to a history request leave out the
+     * final rounds, so while the chain runs, only this reveals that the journal is an old copy.
+     */
+    void onCertificate(Certificate certificate) {
+        if (consensus.state().self().filter(certificate.signers()::contains).isPresent()) {
+            doubtUnlessJournaled(certificate.subject());
+        }
+    }
+
+    private void doubtUnlessJournaled(VoteSubject own) {
+        if (keeper.lacks(own)) {
+            keeper.recordDoubt();
+            startup.onDoubt(consensus.state());
+        }
+    }
+
     private void resend(Vote vote) {
         outbox.broadcast(new Message.VoteMessage(vote));
     }
@@ -232,7 +276,7 @@ final class KeyGuard {
      * have cast it.
      */
     void onVote(Vote vote) {
-        if (isOwn(vote) && !adopt(List.of(vote)).isEmpty()) {
+        if (isOwn(vote) && !adoptFromPeer(List.of(vote)).isEmpty()) {
             startup.onUnknownVote();
             if (vote.subject().kind() != VoteKind.NULLIFY && !startup.isAsking()) {
                 if (unexplainedVotes.size() == MAX_UNEXPLAINED) {
@@ -262,20 +306,20 @@ final class KeyGuard {
             if (block.isPresent()) {
                 unexplainedVotes.remove(subject);
                 if (startup.isTooNewForEarlierProcess(block.get().header().time())) {
-                    silence(consensus.state().round().epoch(), "it voted to " + subject);
+                    silence("it voted to " + subject);
                 }
             }
         }
     }
 
-    private void silence(Epoch epoch, String proof) {
+    private void silence(String proof) {
         // consensus.md, Signers: nodes that share a remote signer take turns with its key, and the signer keeps them
         // from contradicting each other. They do not silence each other.
         if (startup.state() != SigningState.SILENCED && !epochSigner.isRemote()) {
-            startup.silence(epoch, SigningChange.Reason.DOPPELGANGER_FOUND);
-            keeper.recordSilence(epoch);
+            startup.silence(SigningChange.Reason.DOPPELGANGER_FOUND);
+            keeper.recordSilence();
             consensus.stopVoting();
-            outbox.afterSync(() -> replicaPorts.observer().silenced(epoch, proof));
+            outbox.afterSync(() -> replicaPorts.observer().silenced(proof));
         }
     }
 
@@ -315,14 +359,10 @@ final class KeyGuard {
             histories.onResponse(from, response, set(), consensus.state().round());
         } else if (startup.answers().hasAsked(answer.query())) {
             if (own.equals(Optional.of(answer.responder()))) {
-                // Another node has answered with this replica's key. This replica may be behind, so it stays silent for
-                // the later of the two nodes' epochs.
-                Epoch here = consensus.state().round().epoch();
-                Epoch there = answer.finalized().epoch();
-                silence(there.isAfter(here) ? there : here, "it answered this node's history request");
+                silence("it answered this node's history request");
                 return;
             }
-            List<Vote> unknown = adopt(answer.votes());
+            List<Vote> unknown = adoptFromPeer(answer.votes());
             unknown.forEach(this::resend);
             startup.onAnswer(answer, !unknown.isEmpty());
             trySigning(now);

@@ -134,7 +134,8 @@ public final class Replica implements Ingress.Knowledge {
         this.evidenceGossip = new EvidenceGossip(services, pool);
         RecentProposals proposals = new RecentProposals();
         this.keeper = new JournalKeeper(services, signer, evidenceGossip);
-        this.effects = new ConsensusEffects(services, keeper, signer, proposals, pool, evidenceGossip, this::state);
+        this.effects = new ConsensusEffects(
+                services, keeper, signer, proposals, pool, evidenceGossip, this::state, this::onCertificate);
         this.consensus = new Consensus(
                 new ConsensusConfig(config.genesis().chain(), config.haltHeight(), config.blockMemory()),
                 new ConsensusPorts(
@@ -465,6 +466,10 @@ public final class Replica implements Ingress.Knowledge {
         pool.flush(state());
         forwarder.flush();
         release();
+    }
+
+    private void onCertificate(Certificate certificate) {
+        keyGuard.onCertificate(certificate);
     }
 
     private void release() {

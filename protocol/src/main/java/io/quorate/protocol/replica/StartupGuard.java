@@ -3,7 +3,6 @@ package io.quorate.protocol.replica;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.gossip.StatusSchedule;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
@@ -21,7 +20,7 @@ import java.util.Optional;
  *
  * <p>A validator that signs two conflicting votes loses stake. The signing journal prevents that, but only if it holds
  * every vote of the key. It does not if the disk was lost or restored from a backup, or if a <i>doppelganger</i>,
- * another node with the same key, is running. A process cannot tell either from its own disk. So it first asks the
+ * another node with the same key, is running. A process cannot always tell that from its own disk. So it first asks the
  * other validators which of its votes they hold, and then watches for votes that it did not cast.
  *
  * <pre>
@@ -37,7 +36,7 @@ import java.util.Optional;
  *     |
  *   SIGNING
  *
- *   SILENCED                     from any state, on proof of a doppelganger; AWAITING_QUORUM again in the next epoch
+ *   SILENCED                     from any state, on proof of a doppelganger; only the operator ends it
  * </pre>
  *
  * <p>{@code doppelganger-check = false} skips both {@code AWAITING_BLOCKS} and {@code DOPPELGANGER_CHECK}. The latter
@@ -83,7 +82,7 @@ final class StartupGuard {
     static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(10);
 
     private final HistoryAnswers answers = new HistoryAnswers();
-    private boolean doppelgangerCheck;
+    private final boolean doppelgangerCheck;
     private final boolean signsAtOnce;
 
     /** The state is never {@code NO_VALIDATOR}: a replica whose key is not in the set waits for a quorum. */
@@ -105,12 +104,12 @@ final class StartupGuard {
     // For AWAITING_REMAINING_ANSWERS: the tick at which that wait began.
     private Optional<Integer> quorumAt = Optional.empty();
 
-    // For SILENCED: the epoch in which the doppelganger was found.
-    private Epoch silencedIn = Epoch.ZERO;
-
     // The results of asking: see isTooNewForEarlierProcess and uncertainUpTo.
     private BlockTime answeredAt = BlockTime.EPOCH;
     private Round uncertainUpTo = Round.GENESIS;
+
+    // For SIGNING: see isInDoubt.
+    private Round doubtedUpTo = Round.GENESIS;
 
     /**
      * Creates the guard of one process.
@@ -157,14 +156,19 @@ final class StartupGuard {
         }
     }
 
+    /** Records that the journal may lack votes: it says so itself, or has just proved to lack one. */
+    void onDoubt(ConsensusState consensus) {
+        disk.onDoubt();
+        doubtedUpTo = nextRound(consensus);
+    }
+
     private void beginListening() {
         ticks = 0;
         observed.reset();
     }
 
-    /** Stops the signing until an epoch after the given one, because another node uses this validator's key. */
-    void silence(Epoch epoch, Reason why) {
-        silencedIn = epoch;
+    /** Stops the signing for good, because another node uses this validator's key. */
+    void silence(Reason why) {
         moveTo(SigningState.SILENCED, why);
     }
 
@@ -174,9 +178,6 @@ final class StartupGuard {
      * @param catchingUp whether the replica is behind. The views that it passes then are old, and show no doppelganger
      */
     boolean onTick(ConsensusState consensus, BlockTime now, boolean catchingUp, Duration delta) {
-        if (state == SigningState.SILENCED) {
-            awaitNextEpoch(consensus, now);
-        }
         ticks++;
         disk.onTick(consensus, now);
         ticksAtHead = consensus.head().height().equals(head) ? ticksAtHead + 1 : 0;
@@ -206,7 +207,11 @@ final class StartupGuard {
         if (state == SigningState.DOPPELGANGER_CHECK && hasListenedEnough(consensus)) {
             moveTo(SigningState.SIGNING, Reason.NO_DOPPELGANGER);
         }
-        return isSigning() && !wasSigning;
+        boolean begins = isSigning() && !wasSigning;
+        if (begins) {
+            doubtedUpTo = takesPrecautions(consensus) ? nextRound(consensus) : Round.GENESIS;
+        }
+        return begins;
     }
 
     /**
@@ -244,13 +249,9 @@ final class StartupGuard {
         // On a new chain all validators start together. Nobody has voted yet, and if all of them listened for a
         // doppelganger, there would be no views to listen to.
         boolean isNewChain = disk.isOfNewChain();
-        if (!isNewChain
-                && disk.mayHaveLostVotes(consensus)
-                && !isQuorumAlone(consensus)
-                && !haveAllAnswered(consensus)) {
-            // A lost vote may still be unknown, and the earlier process may have been one view ahead of the others.
-            uncertainUpTo = new Round(
-                    consensus.round().epoch(), consensus.round().view().next());
+        if (takesPrecautions(consensus) && !isQuorumAlone(consensus) && !haveAllAnswered(consensus)) {
+            // A lost vote may still be unknown.
+            uncertainUpTo = nextRound(consensus);
         }
         answeredAt = now;
         observed.beginIn(consensus.round());
@@ -276,20 +277,6 @@ final class StartupGuard {
                 || (observed.ticksInRound() >= least && !disk.mayHaveLostVotes(consensus) && !isQuorumAlone(consensus));
     }
 
-    /**
-     * Waits for the end of the epoch in which the doppelganger was found, and then begins as after a restart. The
-     * doppelganger may still run, so the check for it is now made even if it is not configured.
-     */
-    private void awaitNextEpoch(ConsensusState consensus, BlockTime now) {
-        if (consensus.round().epoch().isAfter(silencedIn)) {
-            answers.begin(now);
-            doppelgangerCheck = true;
-            quorumAt = Optional.empty();
-            ticks = 0;
-            moveTo(SigningState.AWAITING_QUORUM, Reason.SILENCE_ENDED);
-        }
-    }
-
     private void moveTo(SigningState next, Reason why) {
         if (state != next) {
             state = next;
@@ -298,6 +285,15 @@ final class StartupGuard {
     }
 
     // ---- conditions and time limits
+
+    private boolean takesPrecautions(ConsensusState consensus) {
+        return !disk.isOfNewChain() && disk.mayHaveLostVotes(consensus);
+    }
+
+    /** Returns the last round that a lost vote can be of: the earlier process may have been one view ahead of the others. */
+    private static Round nextRound(ConsensusState consensus) {
+        return new Round(consensus.round().epoch(), consensus.round().view().next());
+    }
 
     /** Once other validators have finalized a block, waiting would only harm the chain. */
     private static boolean isBeforeGenesis(ConsensusState consensus, BlockTime now) {
@@ -387,7 +383,7 @@ final class StartupGuard {
         return answers;
     }
 
-    /** Returns the state with its reason and time limit, if the state or the limit has changed since the last call. */
+    /** Returns the state with its reason and time limit, if any of this has changed since the last call. */
     Optional<SigningChange> takeChange(ConsensusState consensus) {
         Optional<Integer> limit = switch (state) {
             case AWAITING_BLOCKS -> Optional.of(blocksTicks(consensus));
@@ -395,8 +391,9 @@ final class StartupGuard {
             case DOPPELGANGER_CHECK -> Optional.of(doppelgangerTicks(consensus));
             case AWAITING_GENESIS, AWAITING_QUORUM, SIGNING, SILENCED, NO_VALIDATOR -> Optional.empty();
         };
+        boolean waitsInDoubt = (isAsking() || state == SigningState.DOPPELGANGER_CHECK) && takesPrecautions(consensus);
         Optional<SigningChange> current =
-                Optional.of(new SigningChange(state, reason, limit.map(Replica.TICK::multipliedBy)));
+                Optional.of(new SigningChange(state, reason, limit.map(Replica.TICK::multipliedBy), waitsInDoubt));
         if (current.equals(reported)) {
             return Optional.empty();
         }
@@ -410,6 +407,11 @@ final class StartupGuard {
      */
     Round uncertainUpTo() {
         return uncertainUpTo;
+    }
+
+    /** Returns whether a validator that signs could still contradict a lost vote, whose round would then not be final. */
+    boolean isInDoubt(ConsensusState consensus) {
+        return doubtedUpTo.isAfter(consensus.finalized());
     }
 
     /**

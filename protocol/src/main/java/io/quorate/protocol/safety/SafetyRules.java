@@ -67,12 +67,16 @@ public final class SafetyRules {
 
     /** Records a vote of this key that was received from others; false if it is known or not relevant any more. */
     public boolean adopt(Vote vote) {
-        Round round = vote.subject().round();
-        if (!round.isAfter(floor) || resumed.contains(round) || signed.containsKey(vote.subject())) {
-            return false;
+        boolean isNew = lacks(vote.subject());
+        if (isNew) {
+            record(vote);
         }
-        record(vote);
-        return true;
+        return isNew;
+    }
+
+    /** Whether no vote with this subject is recorded, although it would still be relevant. */
+    public boolean lacks(VoteSubject subject) {
+        return subject.round().isAfter(floor) && !resumed.contains(subject.round()) && !signed.containsKey(subject);
     }
 
     /**

@@ -8,13 +8,13 @@ import java.util.Optional;
  *
  * @param reason why the validator has entered this state
  * @param limit how long the wait lasts at most; empty if time alone does not end the state
+ * @param inDoubt whether it waits with the precautions of a validator that may have lost votes
  */
-public record SigningChange(SigningState state, Reason reason, Optional<Duration> limit) {
+public record SigningChange(SigningState state, Reason reason, Optional<Duration> limit, boolean inDoubt) {
     /** Why a validator enters a state. */
     public enum Reason {
         STARTED("the node has started"),
         GENESIS_TIME("the chain has begun"),
-        SILENCE_ENDED("the epoch in which another node used its key is over"),
         QUORUM_ANSWERED("a quorum has answered"),
         QUORUM_ALONE("it is a quorum by itself"),
         QUORUM_LOST("the validators that have answered are no quorum of the current set"),
@@ -43,6 +43,7 @@ public record SigningChange(SigningState state, Reason reason, Optional<Duration
         };
         String wait = limit.map(time -> "; the wait ends after " + time.toSeconds() + " s " + condition)
                 .orElse(state == SigningState.AWAITING_QUORUM ? "; the wait has no time limit" : "");
-        return "this validator " + state.text() + " (" + reason.text + ")" + wait;
+        String doubt = inDoubt ? "; it takes precautions, because its journal may lack votes" : "";
+        return "this validator " + state.text() + " (" + reason.text + ")" + wait + doubt;
     }
 }

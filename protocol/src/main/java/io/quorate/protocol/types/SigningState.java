@@ -19,7 +19,7 @@ public enum SigningState {
     /** The validator watches for votes of a doppelganger, which is another node with the same key. */
     DOPPELGANGER_CHECK("listens for another node with its key, before it signs"),
     SIGNING("signs"),
-    /** The validator signs nothing in this epoch, because another node signs with the same key. */
+    /** The validator signs nothing until its operator resumes it, because another node signs with the same key. */
     SILENCED("signs nothing: another node runs with its key");
 
     private final String text;

@@ -408,6 +408,15 @@ class StartupTest {
         assertThat(state(solo.start())).isEqualTo(SigningState.SIGNING);
     }
 
+    /** Release 0.7.0 recorded the epoch in which it found the other node. */
+    @Test
+    void theSilenceOfTheCurrentEpochLastsUntilTheOperatorEndsIt() {
+        Solo solo = new Solo(chain, 0);
+        solo.journal.replace(List.of(new SigningJournal.Entry.Silenced(round(1).epoch())));
+
+        assertThat(solo.start().journal.entries()).contains(SigningJournal.Entry.Silenced.UNTIL_RESUMED);
+    }
+
     @Test
     void silenceOutlastsACompactionOfTheJournal() {
         Solo solo = new Solo(chain, 0, 2);
@@ -691,16 +700,19 @@ class StartupTest {
 
         assertThat(solo.signingChanges)
                 .containsExactly(
-                        new SigningChange(SigningState.AWAITING_QUORUM, Reason.STARTED, Optional.empty()),
+                        new SigningChange(SigningState.AWAITING_QUORUM, Reason.STARTED, Optional.empty(), false),
+                        new SigningChange(SigningState.AWAITING_QUORUM, Reason.STARTED, Optional.empty(), true),
                         new SigningChange(
                                 SigningState.AWAITING_REMAINING_ANSWERS,
                                 Reason.QUORUM_ANSWERED,
-                                Optional.of(Duration.ofSeconds(2))),
+                                Optional.of(Duration.ofSeconds(2)),
+                                true),
                         new SigningChange(
                                 SigningState.DOPPELGANGER_CHECK,
                                 Reason.ANSWERS_SUFFICE,
-                                Optional.of(Duration.ofSeconds(10))),
-                        new SigningChange(SigningState.SIGNING, Reason.NO_DOPPELGANGER, Optional.empty()));
+                                Optional.of(Duration.ofSeconds(10)),
+                                true),
+                        new SigningChange(SigningState.SIGNING, Reason.NO_DOPPELGANGER, Optional.empty(), false));
     }
 
     @Test

@@ -28,7 +28,8 @@ record DiskCopy(List<Entry> journal, Optional<Beginning> beginning, List<Commit>
     /** Only the entries that {@code quorate key protection export} exports. */
     DiskCopy signatures() {
         List<Entry> signatures = journal.stream()
-                .filter(entry -> entry instanceof Entry.Signed || entry instanceof Entry.Floor)
+                .filter(entry ->
+                        entry instanceof Entry.Signed || entry instanceof Entry.Floor || entry instanceof Entry.Doubt)
                 .toList();
         return new DiskCopy(signatures, List.of(), Height.ZERO);
     }

@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A directory on the file system. If {@code readOnly}, it opens files without write access. */
@@ -43,6 +45,23 @@ public record DiskDirectory(Path path, boolean readOnly) implements FileDirector
         } catch (ReflectiveOperationException e) {
             // The garbage collector unmaps it later.
         }
+    }
+
+    @Override
+    public FileIdentity identity(String name) throws IOException {
+        Path file = path.resolve(name);
+        FileTime created = (FileTime) Files.getAttribute(file, "creationTime");
+        return new FileIdentity((long) Files.getAttribute(file, "unix:ino"), created.to(TimeUnit.NANOSECONDS));
+    }
+
+    @Override
+    public boolean isOtherThan(FileIdentity original, String name) throws IOException {
+        FileIdentity found = identity(name);
+        // Where the file system keeps no time of creation, Java gives that of the last change.
+        boolean isCreationKnown = found.createdNanos()
+                != Files.getLastModifiedTime(path.resolve(name)).to(TimeUnit.NANOSECONDS);
+        return !original.equals(FileIdentity.UNKNOWN)
+                && (isCreationKnown ? !found.equals(original) : found.inode() != original.inode());
     }
 
     @Override

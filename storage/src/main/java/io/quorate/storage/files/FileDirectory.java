@@ -27,6 +27,16 @@ public interface FileDirectory {
      */
     record Mapping(ByteBuffer bytes, Runnable unmap) {}
 
+    /** What tells a file from its copies, as far as the directory knows it. */
+    default FileIdentity identity(String name) throws IOException {
+        return FileIdentity.UNKNOWN;
+    }
+
+    /** Whether a file is known to be another than the one that had this identity. */
+    default boolean isOtherThan(FileIdentity original, String name) throws IOException {
+        return false;
+    }
+
     /** Opens an existing file for reading and writing. */
     Handle open(String name) throws IOException;
 

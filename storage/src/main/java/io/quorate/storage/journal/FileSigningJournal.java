@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * SegmentReader} describes the possible states after a crash. {@link #replace} writes a new file, syncs it and renames
  * it over the old one. A background thread prepares zeros and the next file.
  *
+ * <p>If the file is a copy, its entries end with a {@linkplain Entry.Doubt doubt} until it is replaced.
+ *
  * <p>Only the replica thread may call the methods, except {@link #close}. Never interrupt that thread: an interrupt
  * closes the file, which counts as a failed write. After a failed write or sync every call throws {@link
  * StorageException}, because it is unknown what reached the disk.
@@ -147,6 +149,15 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
         return new FileSigningJournal(files, limits, maintenance, stop, files.open(fresh, limits));
     }
 
+    /** Whether the file was copied to its place, as from a backup or from another machine. */
+    public boolean isCopy() {
+        try {
+            return files.isCopy(segment.header());
+        } catch (IOException e) {
+            throw failed("read", e);
+        }
+    }
+
     @Override
     public void recover(Consumer<Entry> reader) {
         check();
@@ -192,7 +203,9 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
         pending.clear();
         Segment old = segment;
         try {
-            Segment fresh = old.beginNext(nextFile(), files.header(old.header(), limits));
+            Segment fresh = old.beginNext(
+                    nextFile(),
+                    files.header(old.header().journal(), old.header().number() + 1, limits));
             for (Entry entry : live) {
                 pending.add(entry);
                 if (pending.isFull()) {

@@ -18,6 +18,9 @@ import java.util.function.Consumer;
  *                                   5 evidence           6 silenced: epoch 8   7 resumed: epoch 8, view 8
  * </pre>
  *
+ * <p>A doubt is written as the resumption of a round of epoch 0, which has no votes. A release that does not know doubts thus ignores
+ * it, while it would take a new type for damage.
+ *
  * <p>The buffer is reused. Not thread-safe.
  */
 final class JournalBatch {
@@ -36,6 +39,7 @@ final class JournalBatch {
     private static final byte EVIDENCE = 5;
     private static final byte SILENCED = 6;
     private static final byte RESUMED = 7;
+    private static final Round DOUBT = Round.of(0, Long.MAX_VALUE);
 
     /** The size to which the buffer returns after a large batch. */
     private final int keptBytes;
@@ -81,6 +85,11 @@ final class JournalBatch {
         @Override
         public void onResumed(Entry.Resumed entry) {
             add(RESUMED, Records.key(entry.round()));
+        }
+
+        @Override
+        public void onDoubt(Entry.Doubt entry) {
+            add(RESUMED, Records.key(DOUBT));
         }
 
         @Override
@@ -166,7 +175,7 @@ final class JournalBatch {
             case FLOOR -> new Entry.Floor(round(body));
             case SILENCED ->
                 new Entry.Silenced(new Epoch(Records.exactly(body, Long.BYTES).getLong()));
-            case RESUMED -> new Entry.Resumed(round(body));
+            case RESUMED -> round(body).equals(DOUBT) ? new Entry.Doubt() : new Entry.Resumed(round(body));
             case EVIDENCE -> new Entry.PooledEvidence(StoredForms.evidence(body));
             default -> throw new IllegalArgumentException("type " + type + " is not known");
         };

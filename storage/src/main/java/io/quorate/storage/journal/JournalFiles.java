@@ -33,7 +33,7 @@ record JournalFiles(FileDirectory directory, JournalMarker marker, ChainId chain
             // consensus.md, Before the first vote of a process: a missing journal is replaced by an empty one, and the
             // other validators report the votes that they hold
             JournalId journal = known.orElse(fresh);
-            Segment segment = Segment.begin(prepare(limits), new SegmentHeader(journal, chain, 1, limits.aheadBytes()));
+            Segment segment = Segment.begin(prepare(limits), header(journal, 1, limits));
             segment.force();
             adopt();
             marker.write(journal);
@@ -50,8 +50,21 @@ record JournalFiles(FileDirectory directory, JournalMarker marker, ChainId chain
         return file;
     }
 
-    SegmentHeader header(SegmentHeader before, JournalLimits limits) {
-        return new SegmentHeader(before.journal(), chain, before.number() + 1, limits.aheadBytes());
+    /** The header for the file that was {@linkplain #prepare prepared}. */
+    SegmentHeader header(JournalId journal, long number, JournalLimits limits) throws IOException {
+        return new SegmentHeader(journal, chain, number, limits.aheadBytes(), directory.identity(NEXT));
+    }
+
+    /** Whether the current file is a copy of the one to which its header was written. */
+    boolean isCopy(SegmentHeader header) throws IOException {
+        return directory.isOtherThan(header.original(), CURRENT);
+    }
+
+    /** The original of a copy may have received further votes. */
+    private void doubtIfCopy(SegmentHeader header, Consumer<Entry> reader) throws IOException {
+        if (isCopy(header)) {
+            reader.accept(new Entry.Doubt());
+        }
     }
 
     /** Replaces the current file by the new one, which must be synced. */
@@ -118,6 +131,7 @@ record JournalFiles(FileDirectory directory, JournalMarker marker, ChainId chain
                     if (known.isEmpty()) {
                         requireUnused(header, extent.nextBatch() == 1);
                     }
+                    doubtIfCopy(header, reader);
                 }
             }
         } catch (Damage e) {
@@ -131,6 +145,7 @@ record JournalFiles(FileDirectory directory, JournalMarker marker, ChainId chain
     void read(Segment segment, Consumer<Entry> reader) throws IOException {
         try {
             segment.read(payload -> JournalBatch.read(payload, reader));
+            doubtIfCopy(segment.header(), reader);
         } catch (Damage e) {
             throw damaged(e);
         }

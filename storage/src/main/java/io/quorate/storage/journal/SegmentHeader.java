@@ -2,6 +2,7 @@ package io.quorate.storage.journal;
 
 import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.types.ChainId;
+import io.quorate.storage.files.FileIdentity;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
@@ -10,15 +11,16 @@ import java.util.zip.CRC32C;
  *
  * <pre>
  *   "QUORJRNL" 8 | format 4 | journal id 16 | chain id 32 | segment number 8
- *     | initial length 8 | zeros | CRC32C of all before 4
+ *     | initial length 8 | inode 8 | time of creation 8 | zeros | CRC32C of all before 4
  * </pre>
  *
  * @param journal the journal that the segment belongs to
  * @param chain the chain of the journal's votes
  * @param number number of the segment in its journal, from 1
  * @param initialLength the length that was filled with zeros and synced before first use; a shorter file is damaged
+ * @param original the file to which this header was first written
  */
-record SegmentHeader(JournalId journal, ChainId chain, long number, long initialLength) {
+record SegmentHeader(JournalId journal, ChainId chain, long number, long initialLength, FileIdentity original) {
     static final int BYTES = 4096;
     static final int FORMAT = 1;
 
@@ -33,7 +35,9 @@ record SegmentHeader(JournalId journal, ChainId chain, long number, long initial
                 .putLong(journal.low())
                 .put(chain.hash().toBytes())
                 .putLong(number)
-                .putLong(initialLength);
+                .putLong(initialLength)
+                .putLong(original.inode())
+                .putLong(original.createdNanos());
         out.putInt(CRC_AT, crc(out.array()));
         return out.clear();
     }
@@ -59,7 +63,12 @@ record SegmentHeader(JournalId journal, ChainId chain, long number, long initial
         JournalId journal = new JournalId(in.getLong(), in.getLong());
         byte[] chain = new byte[Hash.SIZE];
         in.get(chain);
-        return new SegmentHeader(journal, new ChainId(Hash.of(chain)), in.getLong(), in.getLong());
+        return new SegmentHeader(
+                journal,
+                new ChainId(Hash.of(chain)),
+                in.getLong(),
+                in.getLong(),
+                new FileIdentity(in.getLong(), in.getLong()));
     }
 
     private static int crc(byte[] bytes) {

@@ -19,12 +19,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +75,33 @@ class FileSigningJournalTest {
                 }
             }
         }
+    }
+
+    private static List<Entry> reopen(Path basePath, Consumer<FileSigningJournal> change) {
+        try (BasePath base = BasePath.open(basePath);
+                FileSigningJournal journal = FileSigningJournal.open(base, CHAIN, SMALL)) {
+            List<Entry> entries = CrashingJournal.entries(journal);
+            change.accept(journal);
+            return entries;
+        }
+    }
+
+    @Test
+    void aCopyIsDoubtedUntilItIsReplacedAndAMovedJournalIsNot() throws IOException {
+        List<Entry> floor = List.of(new Entry.Floor(Round.of(1, 2)));
+        reopen(directory.resolve("first"), journal -> journal.replace(floor));
+        Path moved = Files.move(directory.resolve("first"), directory.resolve("moved"));
+        assertThat(reopen(moved, journal -> {})).isEqualTo(floor);
+
+        Path file = moved.resolve("journal/current");
+        Path backup = Files.copy(file, directory.resolve("backup"), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.move(backup, file, StandardCopyOption.REPLACE_EXISTING);
+
+        assertThat(reopen(moved, journal -> {})).containsExactly(floor.get(0), new Entry.Doubt());
+        assertThat(reopen(moved, journal -> journal.replace(floor))).contains(new Entry.Doubt());
+        assertThat(reopen(moved, journal -> journal.replace(List.of(new Entry.Doubt()))))
+                .isEqualTo(floor);
+        assertThat(reopen(moved, journal -> {})).containsExactly(new Entry.Doubt());
     }
 
     @Test

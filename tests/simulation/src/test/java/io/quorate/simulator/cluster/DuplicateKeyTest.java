@@ -78,14 +78,20 @@ class DuplicateKeyTest {
         assertThat(signing(cluster, 4)).isEqualTo(SigningState.SILENCED);
     }
 
+    /** The other node may only be restarting, or cut off. */
     @Test
-    void aSilencedNodeMaySignAgainInTheNextEpoch() {
+    void aSilencedNodeStaysSilentInLaterEpochsAndAfterARestart() {
         Cluster cluster = cluster(5, 20_000);
         startSilencedNode(cluster);
 
         cluster.stop(0);
+        cluster.runFor(Duration.ofMinutes(1));
+        assertThat(signing(cluster, 4)).isEqualTo(SigningState.SILENCED);
 
-        cluster.runUntil(Duration.ofMinutes(1), () -> signing(cluster, 4) == SigningState.SIGNING);
+        cluster.stop(4);
+        cluster.start(4).runFor(Duration.ofMinutes(1));
+        assertThat(cluster.replica(4).snapshot().round().epoch().number()).isGreaterThan(3);
+        assertThat(signing(cluster, 4)).isEqualTo(SigningState.SILENCED);
     }
 
     @Test

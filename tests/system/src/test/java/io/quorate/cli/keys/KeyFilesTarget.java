@@ -59,7 +59,7 @@ public final class KeyFilesTarget implements FuzzTarget {
                         new Vote(subject, new ValidatorIndex(0), KEY.signer().sign(SigningBytes.of(CHAIN, subject))))
                 .toList();
         Stream<byte[]> others = Stream.of(
-                        new ProtectionFile(CHAIN, Optional.of(KEY.publicKey()), Round.of(1, 1), votes).toJson(),
+                        new ProtectionFile(CHAIN, Optional.of(KEY.publicKey()), Round.of(1, 1), votes, false).toJson(),
                         Json.of(KeyProofFile.of(KEY.signer(), "alice", KEY.publicKey(), Role.CONSENSUS)),
                         Json.of(SignerProofFile.toJoin(KEY.signer(), CHAIN, KEY.publicKey())))
                 .map(json -> json.toString().getBytes(UTF_8));

@@ -17,11 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** storage.md, The signing journal: a copy of a validator's machine runs beside it, with secret keys. */
 class ClonedMachineTest {
     private static final String REASON = "another node runs with";
+    private static final String COPY = "is a copy, and may lack this validator's latest votes";
 
     @Test
     void clonedValidatorIsRefusedOrReportsThatItDoesNotSignAndNobodyIsSlashed(@TempDir Path directory)
             throws Exception {
-        // A silenced node tries again in the next epoch, so the epochs keep their default length.
         List<Machine> machines = Machine.testnet(directory, 2, " --block-interval 200ms");
         try (LogCapture log = new LogCapture("quorate", Level.INFO);
                 Machine first = machines.get(0);
@@ -54,8 +54,22 @@ class ClonedMachineTest {
             other.start(Map.of());
             first.awaitBlockAbove(first.height() + 2);
             Advice.awaitNone(first.client(), "clone", "");
+
+            assertThat(log.lines()).noneMatch(line -> line.contains(COPY));
+            startFromAnOldCopy(other);
+            assertThat(log.lines()).anyMatch(line -> line.contains(COPY));
             first.client().assertNobodyIsPunished();
         }
+    }
+
+    private static void startFromAnOldCopy(Machine machine) throws Exception {
+        machine.close();
+        machine.follow("cp -a data old-data");
+        machine.start(Map.of());
+        machine.awaitBlockAbove(machine.height() + 2);
+        machine.close();
+        machine.follow("rm -r data && cp -a old-data data");
+        machine.start(Map.of());
     }
 
     private static void assertSaysThatItIsSilenced(Machine machine) throws Exception {

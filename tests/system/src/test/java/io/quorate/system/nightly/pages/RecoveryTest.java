@@ -274,14 +274,13 @@ class RecoveryTest {
 
         machine.close();
         machine.follow("rm -r data && cp -a old-data data");
-        machine.start(Map.of("validator", "false"));
+        machine.start(Map.of());
         awaitBlocks(machine);
-        machine.restart(Map.of());
         four.close();
         awaitBlocks(machine);
 
         machine.close();
-        machine.follow("rm -r data && mv old-data data && mv data/journal old-journal");
+        machine.follow("rm -r data && mv old-data data");
         machine.start(Map.of());
         awaitBlocks(machine);
         machine.follow(lines(Step.CHECK_VOTES));

@@ -21,11 +21,13 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p><b>Appends</b> return at once, unless the client's {@linkplain QuorateBuilder#bufferBytes buffer} is full. The client sends them in
  * batches, in the order of the calls, and each gets into the log once, whatever nodes fail meanwhile. A future completes when its entry is
- * proven to be in the log, or fails with an {@link AppendException}. Cancelling it does not withdraw the entry. Its callbacks run on the
- * thread that sends, so they must not wait.
+ * proven to be in the log, or fails with an {@link AppendException}. Cancelling it does not withdraw the entry. The callbacks of one log run
+ * in the order of the entries, on a thread of the client. If one of them waits, for example for another append, the later ones go on without it.
  *
- * <p>If an append fails, those that wait behind it fail too, unless the reason is a conflict of ids. If nobody has asked any of their futures
- * for the outcome, the next append to the log throws a {@link QuorateException}, or else {@link Quorate#flush} or {@link Quorate#close} does.
+ * <p>If an append fails, those that wait behind it fail too, unless the reason is a conflict of ids. Append them again with their ids, in their
+ * order. Otherwise the next append that would overtake them throws a {@link QuorateException}, and so does the next {@link Quorate#flush} or
+ * {@link Quorate#close}, whatever the program has done with the futures. Each throws once in the first thread that calls it, and once in each
+ * thread that has lost an entry.
  */
 public final class Log {
     private final ChainAccess chain;
@@ -95,7 +97,7 @@ public final class Log {
     private <T extends AppendOutcome> CompletableFuture<T> add(
             String id, boolean isCallersId, byte[] data, Optional<Long> ifIndex, Class<T> type) {
         NewEntry entry = new NewEntry(Objects.requireNonNull(id, "id"), Bytes.of(Objects.requireNonNull(data, "data")));
-        AppendFuture<T> future = new AppendFuture<>();
+        CompletableFuture<T> future = new CompletableFuture<>();
         producer.add(new PendingAppend<>(name, conditions, entry, isCallersId, ifIndex, type, future));
         return future;
     }

@@ -5,7 +5,7 @@ import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.NewEntry;
 import io.quorate.sdk.QuorateException.Reason;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * An entry that has no outcome yet.
@@ -19,9 +19,9 @@ record PendingAppend<T extends AppendOutcome>(
         boolean isCallersId,
         Optional<Long> ifIndex,
         Class<T> type,
-        AppendFuture<T> future) {
+        CompletableFuture<T> future) {
     /** The objects of an append, with its id. */
-    private static final int OVERHEAD_BYTES = 400;
+    static final int OVERHEAD_BYTES = 400;
 
     int footprint() {
         return entry.data().length() + OVERHEAD_BYTES;
@@ -32,19 +32,12 @@ record PendingAppend<T extends AppendOutcome>(
         return ifIndex.isEmpty() && other.ifIndex.isEmpty() && conditions.equals(other.conditions);
     }
 
-    /** The exception for an outcome that is a conflict. */
-    Optional<AppendException> conflictIn(LogAnswers.Appended outcome) {
+    /** The failure, if an outcome is a conflict. */
+    static Optional<FailureFacts> conflictIn(LogAnswers.Appended outcome) {
         return outcome.conflictIndex()
                 .filter(index -> outcome.index().isEmpty())
-                .map(index -> exception(
-                        FailureFacts.of(
-                                Reason.ID_CONFLICT, "entry " + index + " has this id and other data: use a new id"),
-                        false,
-                        null));
-    }
-
-    AppendException exception(FailureFacts failure, boolean mayHaveTakenEffect, @Nullable Throwable cause) {
-        return new AppendException(failure, mayHaveTakenEffect, cause, log, entry.id(), isCallersId);
+                .map(index -> FailureFacts.of(
+                        Reason.ID_CONFLICT, "entry " + index + " has this id and other data: use a new id"));
     }
 
     /** Completes the future with an outcome that is no conflict. */

@@ -2,11 +2,15 @@ package io.quorate.sdk;
 
 import io.quorate.apps.log.client.AppendConditions;
 import io.quorate.apps.log.client.LogAnswers;
+import io.quorate.sdk.MissingEntries.Loss;
+import io.quorate.sdk.ProducerBacklog.Queued;
+import io.quorate.sdk.ProducerBacklog.Taken;
 import io.quorate.sdk.QuorateException.Reason;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +18,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Sends the appends of a client. Each log has one call under way, which keeps its order, and whatever arrives meanwhile forms the next
- * batch. No timer collects entries, so a lone one leaves at once. Thread-safe: this object guards its fields and the backlogs.
+ * batch. No timer collects entries, so a lone one leaves at once. Thread-safe: this object guards its fields, the backlogs and the losses.
  */
 final class Producer {
     static final int MIN_BUFFER_BYTES = 64 << 10;
@@ -31,7 +37,9 @@ final class Producer {
 
     private final Signing signing;
     private final Semaphore room;
-    private final SenderThreads threads = new SenderThreads();
+    private final int maxPending;
+    private final ProducerThreads threads = new ProducerThreads();
+    private final Callbacks callbacks = new Callbacks(threads);
     private final String idPrefix;
     private final AtomicLong ids = new AtomicLong();
 
@@ -47,6 +55,7 @@ final class Producer {
     Producer(Signing signing, int bufferBytes) {
         this.signing = signing;
         this.room = new Semaphore(bufferBytes, true);
+        this.maxPending = bufferBytes / PendingAppend.OVERHEAD_BYTES;
         byte[] random = new byte[12];
         new SecureRandom().nextBytes(random);
         this.idPrefix = Base64.getUrlEncoder().encodeToString(random) + ".";
@@ -69,20 +78,18 @@ final class Producer {
     }
 
     private void reserve(int bytes) {
-        if (!threads.includeCurrent()) {
-            try {
-                room.acquire(bytes);
-            } catch (InterruptedException e) {
-                throw Retries.interrupted(e, false);
-            }
-        } else if (!room.tryAcquire(bytes)) {
-            throw onSender("wait for room in the buffer");
+        try {
+            room.acquire(bytes);
+        } catch (InterruptedException e) {
+            throw Retries.interrupted(e, false);
         }
     }
 
-    private static IllegalStateException onSender(String action) {
-        return new IllegalStateException("the callback of an append cannot " + action
-                + ", because its thread sends the entries: add it with a method such as thenAcceptAsync");
+    private void requireNoCallback(String action) {
+        if (threads.includeCurrent()) {
+            throw new IllegalStateException("the callback of an append cannot " + action
+                    + ", because that waits for the callback: add it with a method such as thenAcceptAsync");
+        }
     }
 
     private synchronized void queue(PendingAppend<?> append) {
@@ -90,25 +97,24 @@ final class Producer {
             throw new QuorateException(FailureFacts.of(Reason.CLOSED, "the client is closed"), false, null);
         }
         Lane lane = lanes.computeIfAbsent(append.log(), Lane::new);
-        Optional<AppendException> earlier =
-                lane.backlog.unreported().filter(failure -> failure.reason() != Reason.ID_CONFLICT);
-        if (earlier.isPresent()) {
-            lane.backlog.reported();
-            forgetIfIdle(lane);
+        String id = append.entry().id();
+        Optional<Loss> overtaken = lane.missing.reportToAppend(id, Thread.currentThread());
+        if (overtaken.isPresent()) {
+            AppendException earlier = overtaken.get().exception();
             throw new QuorateException(
-                    earlier.get()
-                            .failure()
-                            .about("this entry was not sent, because an earlier one has failed")
+                    earlier.failure()
+                            .about(
+                                    "this entry was not sent, because an earlier one has failed and was not appended again")
                             .lasting(),
                     false,
-                    earlier.get());
+                    earlier);
         }
-        boolean wasIdle = lane.isIdle();
-        lane.backlog.add(append);
-        if (wasIdle) {
+        lane.backlog.add(append, Thread.currentThread(), lane.missing.repeat(id));
+        if (!lane.isSending) {
+            lane.isSending = true;
             ready.add(lane);
             if (senders < MAX_SENDERS) {
-                threads.run(this::send);
+                threads.execute(this::send);
                 senders++;
             }
         }
@@ -117,7 +123,7 @@ final class Producer {
     private void send() {
         for (Optional<Lane> lane = next(); lane.isPresent(); lane = next()) {
             lane.get().sendBatch();
-            settle(lane.get());
+            endTurn(lane.get());
         }
     }
 
@@ -128,55 +134,62 @@ final class Producer {
         return Optional.ofNullable(ready.poll());
     }
 
-    private synchronized void settle(Lane lane) {
-        lane.backlog.settle();
-        if (!lane.isIdle()) {
+    private synchronized void endTurn(Lane lane) {
+        lane.isSending = lane.backlog.hasWaiting();
+        if (lane.isSending) {
             ready.add(lane);
         }
+        forgetIfIdle(lane);
+    }
+
+    private synchronized void settle(Lane lane, Taken taken) {
+        lane.backlog.settle(taken);
         forgetIfIdle(lane);
         notifyAll();
     }
 
     private void forgetIfIdle(Lane lane) {
-        if (lane.isIdle() && lane.backlog.unreported().isEmpty()) {
+        if (!lane.isSending && lane.backlog.hasSettled(lane.backlog.added()) && lane.missing.isEmpty()) {
             lanes.remove(lane.log, lane);
         }
     }
 
     synchronized void flush() {
-        if (threads.includeCurrent()) {
-            throw onSender("flush");
-        }
+        requireNoCallback("flush");
         List<Lane> pending = List.copyOf(lanes.values());
         long[] counts = pending.stream().mapToLong(lane -> lane.backlog.added()).toArray();
         try {
-            for (int at = 0; at < counts.length; at++) {
-                while (!pending.get(at).backlog.hasSettled(counts[at])) {
-                    wait();
-                }
+            // A repetition can unsettle a log while another is waited for.
+            while (!IntStream.range(0, counts.length)
+                    .allMatch(at -> pending.get(at).backlog.hasSettled(counts[at]))) {
+                wait();
             }
         } catch (InterruptedException e) {
             throw Retries.interrupted(e, true);
         }
-        List<AppendException> failures = new ArrayList<>();
+        List<AppendException> firstOfEach = new ArrayList<>();
+        boolean mayHaveTakenEffect = false;
         for (Lane lane : pending) {
-            lane.backlog.unreported().ifPresent(failures::add);
-            lane.backlog.reported();
+            List<Loss> losses = lane.missing.reportToFlush(Thread.currentThread());
+            // A failure that has left entries out outweighs a conflict.
+            losses.stream()
+                    .min(Comparator.comparing(Loss::isConflict)
+                            .thenComparingLong(loss -> loss.origin().number()))
+                    .ifPresent(loss -> firstOfEach.add(loss.exception()));
+            mayHaveTakenEffect |= losses.stream().anyMatch(Loss::mayHaveTakenEffect);
             forgetIfIdle(lane);
         }
-        if (!failures.isEmpty()) {
-            AppendException first = failures.get(0);
-            QuorateException all = new QuorateException(first.failure().lasting(), first.mayHaveTakenEffect(), first);
-            failures.stream().skip(1).forEach(all::addSuppressed);
+        if (!firstOfEach.isEmpty()) {
+            AppendException first = firstOfEach.get(0);
+            QuorateException all = new QuorateException(first.failure().lasting(), mayHaveTakenEffect, first);
+            firstOfEach.stream().skip(1).forEach(all::addSuppressed);
             throw all;
         }
     }
 
     /** @param disconnect ends the calls that an interrupt has left under way */
     void close(Runnable disconnect) {
-        if (threads.includeCurrent()) {
-            throw onSender("close the client");
-        }
+        requireNoCallback("close the client");
         synchronized (this) {
             closed = true;
         }
@@ -188,10 +201,15 @@ final class Producer {
         }
     }
 
-    /** One log. At most one sender works on it, and only that one uses its fields other than the backlog. */
+    /** One log. At most one sender works on it, and only that one uses its appender, conditions and doubts. */
     private final class Lane {
         private final String log;
         private final ProducerBacklog backlog = new ProducerBacklog();
+        private final MissingEntries missing = new MissingEntries(maxPending);
+
+        /** Whether it has a sender, or waits for one. */
+        private boolean isSending;
+
         private Optional<Signing.Appender> appender = Optional.empty();
         private AppendConditions conditions = AppendConditions.NONE;
 
@@ -200,10 +218,6 @@ final class Producer {
 
         Lane(String log) {
             this.log = log;
-        }
-
-        boolean isIdle() {
-            return backlog.hasSettled(backlog.added());
         }
 
         void sendBatch() {
@@ -233,45 +247,59 @@ final class Producer {
             if (outcomes.get(0).created().orElse(false)) {
                 LOG.info("an append has created the log {}", log);
             }
-            List<PendingAppend<?>> done;
             synchronized (Producer.this) {
-                done = backlog.take(outcomes.size());
-            }
-            release(done);
-            for (int at = 0; at < done.size(); at++) {
-                PendingAppend<?> append = done.get(at);
-                Optional<AppendException> conflict = append.conflictIn(outcomes.get(at));
-                if (conflict.isPresent()) {
-                    synchronized (Producer.this) {
-                        backlog.lose(conflict.get(), List.of(append));
-                    }
-                    append.future().completeExceptionally(conflict.get());
-                } else {
-                    append.complete(outcomes.get(at));
+                Taken done = backlog.take(outcomes.size());
+                List<Runnable> completions = new ArrayList<>();
+                for (int at = 0; at < outcomes.size(); at++) {
+                    Queued queued = done.appends().get(at);
+                    LogAnswers.Appended outcome = outcomes.get(at);
+                    completions.add(PendingAppend.conflictIn(outcome)
+                            .map(conflict -> lose(queued, conflict, false, null))
+                            .orElse(() -> queued.append().complete(outcome)));
                 }
+                deliver(done, completions);
             }
         }
 
         /** The later appends fail too, so that none of them gets ahead of the first. */
         private void failAll(QuorateException cause, int mayHaveBeenSent) {
-            List<PendingAppend<?>> lost;
+            List<Runnable> completions = new ArrayList<>();
             synchronized (Producer.this) {
-                lost = backlog.take(Integer.MAX_VALUE);
-                if (!lost.isEmpty()) {
-                    backlog.lose(lost.get(0).exception(cause.failure(), mayHaveBeenSent > 0, cause), lost);
+                Taken lost = backlog.take(Integer.MAX_VALUE);
+                for (Queued queued : lost.appends()) {
+                    boolean mayHaveTakenEffect = completions.size() < mayHaveBeenSent || queued.wasInDoubt();
+                    completions.add(lose(queued, cause.failure(), mayHaveTakenEffect, cause));
                 }
+                deliver(lost, completions);
             }
             inDoubt = 0;
-            LOG.warn("{} appends to {} have failed: {}", lost.size(), log, cause.getMessage());
-            release(lost);
-            for (int at = 0; at < lost.size(); at++) {
-                PendingAppend<?> append = lost.get(at);
-                append.future().completeExceptionally(append.exception(cause.failure(), at < mayHaveBeenSent, cause));
-            }
+            LOG.warn("{} appends to {} have failed: {}", completions.size(), log, cause.getMessage());
         }
 
-        private void release(List<PendingAppend<?>> appends) {
-            room.release(appends.stream().mapToInt(PendingAppend::footprint).sum());
+        /** Records a loss, and returns what fails its future. */
+        private Runnable lose(
+                Queued queued, FailureFacts failure, boolean mayHaveTakenEffect, @Nullable Throwable cause) {
+            PendingAppend<?> append = queued.append();
+            Loss loss = new Loss(
+                    queued.origin(),
+                    log,
+                    append.entry().id(),
+                    append.isCallersId(),
+                    failure,
+                    mayHaveTakenEffect,
+                    cause);
+            missing.add(loss);
+            return () -> append.future().completeExceptionally(loss.exception());
+        }
+
+        /** The appends keep their room until it is their turn, so that slow callbacks slow the program down. */
+        private void deliver(Taken taken, List<Runnable> completions) {
+            int bytes = taken.appends().stream()
+                    .mapToInt(queued -> queued.append().footprint())
+                    .sum();
+            List<Runnable> tasks = new ArrayList<>(List.of(() -> room.release(bytes)));
+            tasks.addAll(completions);
+            callbacks.run(log, tasks, () -> settle(this, taken));
         }
     }
 }

@@ -1,34 +1,53 @@
 package io.quorate.sdk;
 
 import io.quorate.apps.log.client.LogAnswers;
+import io.quorate.sdk.MissingEntries.Loss;
+import io.quorate.sdk.MissingEntries.Origin;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 
-/** The appends to one log that have no outcome yet, in their order, and a failure of which nobody may have learnt. Not thread-safe. */
+/** The appends to one log whose futures are not complete yet, in their order. It numbers them from 0. Not thread-safe. */
 final class ProducerBacklog {
-    private final Deque<PendingAppend<?>> waiting = new ArrayDeque<>();
+    private final Deque<Queued> waiting = new ArrayDeque<>();
 
-    // These count appends. Those that are taken but not settled are having their futures completed.
+    /** The first number of each batch that was taken, and whose callbacks have not all returned. */
+    private final NavigableSet<Long> unsettled = new TreeSet<>();
+
     private long added;
-    private long settled;
 
-    private Optional<Loss> loss = Optional.empty();
+    /** The number after that of the last append which repeats a failed one. */
+    private long afterRepetitions;
 
-    /** Appends that have failed together. */
-    private record Loss(AppendException first, List<AppendFuture<?>> futures) {}
+    /** @param wasInDoubt whether it repeats an append that may have taken effect */
+    record Queued(PendingAppend<?> append, Origin origin, boolean wasInDoubt) {}
 
-    void add(PendingAppend<?> append) {
-        waiting.add(append);
+    record Taken(long first, List<Queued> appends) {}
+
+    void add(PendingAppend<?> append, Thread caller, Optional<Loss> repeated) {
+        waiting.add(new Queued(
+                append,
+                repeated.map(Loss::origin).orElse(new Origin(caller, added)),
+                repeated.filter(Loss::mayHaveTakenEffect).isPresent()));
         added++;
+        if (repeated.isPresent()) {
+            afterRepetitions = added;
+        }
+    }
+
+    boolean hasWaiting() {
+        return !waiting.isEmpty();
     }
 
     /** The first appends, as many as one call could carry. They stay in the backlog. */
     List<PendingAppend<?>> nextBatch() {
         List<PendingAppend<?>> batch = new ArrayList<>();
-        for (PendingAppend<?> append : waiting) {
+        for (Queued queued : waiting) {
+            PendingAppend<?> append = queued.append();
             if (batch.size() == LogAnswers.MAX_BATCH || (!batch.isEmpty() && !append.canShareWith(batch.get(0)))) {
                 break;
             }
@@ -38,43 +57,28 @@ final class ProducerBacklog {
     }
 
     /** Removes the first appends, or all if there are fewer. */
-    List<PendingAppend<?>> take(int count) {
-        List<PendingAppend<?>> taken = new ArrayList<>();
+    Taken take(int count) {
+        long first = added - waiting.size();
+        List<Queued> taken = new ArrayList<>();
         while (taken.size() < count && !waiting.isEmpty()) {
             taken.add(waiting.remove());
         }
-        return taken;
+        unsettled.add(first);
+        return new Taken(first, taken);
     }
 
-    /** Notes that the futures of all appends that were taken are complete. */
-    void settle() {
-        settled = added - waiting.size();
+    /** Notes that the futures of these appends are complete. */
+    void settle(Taken taken) {
+        unsettled.remove(taken.first());
     }
 
     long added() {
         return added;
     }
 
+    /** Whether the first appends are settled, and all repetitions too, since one of those may stand for them. */
     boolean hasSettled(long count) {
-        return settled >= count;
-    }
-
-    /** Remembers a failure. One that has left entries out outweighs a conflict, after which the order still holds. */
-    void lose(AppendException first, List<PendingAppend<?>> appends) {
-        if (unreported().isEmpty() || first.reason() != QuorateException.Reason.ID_CONFLICT) {
-            loss = Optional.of(new Loss(
-                    first,
-                    appends.stream().<AppendFuture<?>>map(PendingAppend::future).toList()));
-        }
-    }
-
-    /** The failure of appends none of whose futures anybody has asked. */
-    Optional<AppendException> unreported() {
-        loss = loss.filter(known -> known.futures().stream().noneMatch(AppendFuture::isWatched));
-        return loss.map(Loss::first);
-    }
-
-    void reported() {
-        loss = Optional.empty();
+        long settled = unsettled.isEmpty() ? added - waiting.size() : unsettled.first();
+        return settled >= Math.max(count, afterRepetitions);
     }
 }

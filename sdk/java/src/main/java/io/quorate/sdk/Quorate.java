@@ -61,9 +61,9 @@ public final class Quorate implements AutoCloseable {
     }
 
     /**
-     * Waits until all appends that have begun before this call have their outcome.
+     * Waits until all appends that have begun before this call have their outcome, and their callbacks have returned.
      *
-     * @throws QuorateException if an append has failed, and nobody has asked its future for the outcome
+     * @throws QuorateException if an append has failed and was not repeated with its id. It is thrown once: see {@link Log}
      * @throws IllegalStateException if it is called from the callback of an append
      */
     public void flush() {

@@ -4,6 +4,7 @@
  *
  * <pre>
  *   Log.append -> Producer -> Appender (signed by SigningByNode or KeySigning) -> Retries -> RpcConnection
+ *                 Producer -> Callbacks -> the futures
  *   Log.follow -> LogConsumer -> LogCursor -> Retries -> VerifyingReader
  * </pre>
  *

@@ -2,6 +2,7 @@ package io.quorate.sdk;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.quorate.sdk.QuorateException.Reason;
@@ -73,7 +74,7 @@ class ClosingTest {
             try (Socket connection = acceptRequest()) {
                 refuse(connection);
                 assertThat(reasonOf(append)).isEqualTo(Reason.DENIED);
-                quorate.close();
+                assertThatThrownBy(quorate::close).isInstanceOf(QuorateException.class);
                 assertClosedByClient(connection);
             }
         }

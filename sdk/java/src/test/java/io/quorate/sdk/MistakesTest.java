@@ -59,6 +59,7 @@ class MistakesTest {
                 assertThat(failure.mayHaveTakenEffect()).isFalse();
                 assertThat(failure.isRetryable()).isTrue();
             }
+            assertThat(failureOf(quorate::flush).reason()).isEqualTo(Reason.UNREACHABLE);
         }
     }
 

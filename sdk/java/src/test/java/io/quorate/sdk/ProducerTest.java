@@ -9,26 +9,50 @@ import io.quorate.apps.log.client.AppendConditions;
 import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.NewEntry;
 import io.quorate.chain.module.Operation;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.modules.proto.LogProto;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.TransactionId;
 import io.quorate.sdk.QuorateException.Reason;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The test answers each call of the producer, and so decides what is under way. */
 class ProducerTest {
     private static final FailureFacts OUTAGE = new FailureFacts(
             Reason.UNAVAILABLE, true, "down", List.of(URI.create("http://a/")), Optional.empty(), Optional.empty());
 
+    private static final LogProto.Result CONFLICT =
+            LogProto.Result.newBuilder().setConflict(1).build();
+
     private record Call(List<String> ids, CompletableFuture<Integer> answer) {}
 
     private final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
+
+    /** The ids that {@link #accept} has put into the log. */
+    private final List<String> entries = new ArrayList<>();
+
+    @AutoClose("shutdown")
+    private final ExecutorService otherThread = Executors.newSingleThreadExecutor();
+
     private final Producer producer = new Producer(new Answered(), Producer.MIN_BUFFER_BYTES);
     private final Log log = new Log(null, producer, "@log", AppendConditions.NONE);
 
@@ -40,13 +64,16 @@ class ProducerTest {
 
         @Override
         public Appender appender(String name, AppendConditions conditions) {
-            return (entries, ifIndex) -> {
-                Call call = new Call(entries.stream().map(NewEntry::id).toList(), new CompletableFuture<>());
+            return (batch, ifIndex) -> {
+                Call call = new Call(batch.stream().map(NewEntry::id).toList(), new CompletableFuture<>());
                 calls.add(call);
                 try {
-                    return entries.stream()
+                    return batch.stream()
                             .limit(call.answer().join())
-                            .map(entry -> LogAnswers.Appended.found(name, 1, new Height(1)))
+                            .map(entry -> entry.id().equals("used")
+                                    ? LogAnswers.Appended.of(
+                                            name, CONFLICT, new Height(1), new TransactionId(Hash.ZERO), true)
+                                    : LogAnswers.Appended.found(name, 1, new Height(1)))
                             .toList();
                 } catch (CompletionException e) {
                     throw (RuntimeException) e.getCause();
@@ -58,6 +85,37 @@ class ProducerTest {
     @AfterEach
     void close() {
         producer.close(() -> {});
+    }
+
+    /** Answers calls until they have carried this many entries. */
+    private void accept(int count) throws InterruptedException {
+        for (int end = entries.size() + count; entries.size() < end; ) {
+            Call call = calls.take();
+            entries.addAll(call.ids());
+            call.answer().complete(call.ids().size());
+        }
+    }
+
+    private void failNextCall() throws InterruptedException {
+        calls.take().answer().completeExceptionally(new QuorateException(OUTAGE, true, null));
+    }
+
+    private List<CompletableFuture<Appended>> append(String... ids) {
+        return Stream.of(ids).map(id -> log.append(id, "")).toList();
+    }
+
+    private void lose(String... ids) throws InterruptedException {
+        List<CompletableFuture<Appended>> appends = append(ids);
+        failNextCall();
+        appends.forEach(ProducerTest::failureOf);
+    }
+
+    private static void assertReports(String id, ThrowingCallable call) {
+        assertThatThrownBy(call).isInstanceOf(QuorateException.class).hasMessageContaining("entry \"" + id + "\"");
+    }
+
+    private void inOtherThread(Runnable calls) throws Exception {
+        otherThread.submit(calls).get();
     }
 
     private static AppendException failureOf(CompletableFuture<?> append) {
@@ -124,6 +182,7 @@ class ProducerTest {
         CompletableFuture<Appended> again = log.append(failureOf(sent).id(), "without an id");
         calls.take().answer().completeExceptionally(new QuorateException(OUTAGE, true, null));
         assertThat(failureOf(again).isRetryable()).isTrue();
+        assertReports(failureOf(sent).id(), producer::flush);
     }
 
     @Test
@@ -136,6 +195,162 @@ class ProducerTest {
                 .isInstanceOf(QuorateException.class)
                 .hasMessageContainingAll("an earlier one has failed", "entry \"1\"");
         assertThat(calls).isEmpty();
+        assertReports("1", producer::flush);
+    }
+
+    @Test
+    void noUseOfTheFuturesHidesAFailure() throws Exception {
+        append("0");
+        accept(1);
+        producer.flush();
+        List<CompletableFuture<Void>> stages = append("1", "2", "3", "4", "5").stream()
+                .map(append -> append.thenAcceptAsync(done -> {}))
+                .toList();
+        failNextCall();
+        stages.forEach(ProducerTest::failureOf);
+
+        assertReports("1", () -> append("6"));
+        assertReports("1", producer::flush);
+
+        assertThat(calls).isEmpty();
+        append("7");
+        accept(1);
+        producer.flush();
+        assertThat(entries).containsExactly("0", "7");
+    }
+
+    @Test
+    void aFailureThatWasMadeGoodIsNotThrown() throws Exception {
+        CompletableFuture<Void> all = CompletableFuture.allOf(append("1", "2").toArray(CompletableFuture[]::new));
+        failNextCall();
+        failureOf(all);
+        lose("1");
+
+        append("1", "2", "3");
+        accept(3);
+
+        producer.flush();
+        assertThat(entries).containsExactly("1", "2", "3");
+    }
+
+    @Test
+    void repeatingSomeEntriesHidesNoOther() throws Exception {
+        lose("1", "2");
+        append("1");
+        assertReports("2", () -> append("3"));
+        accept(1);
+        assertReports("2", producer::flush);
+
+        lose("4", "5");
+        assertReports("4", () -> append("5"));
+        append("4", "5");
+        accept(2);
+        producer.flush();
+        assertThat(entries).containsExactly("1", "4", "5");
+    }
+
+    @Test
+    void aFlushWaitsForTheRepetitionsThatCallbacksMake() throws Exception {
+        append("1").get(0).whenComplete((done, failure) -> append("1"));
+        FutureTask<Void> flush = new FutureTask<>(producer::flush, null);
+        Thread flushing = new Thread(flush);
+        flushing.start();
+        awaitBlocked(flushing);
+
+        failNextCall();
+        failNextCall();
+
+        assertThatThrownBy(flush::get).hasCauseInstanceOf(QuorateException.class);
+        assertReports("1", producer::flush);
+    }
+
+    @Test
+    void anotherThreadsExceptionDoesNotHideALossFromItsOwner() throws Exception {
+        lose("1");
+
+        inOtherThread(() -> {
+            assertReports("1", () -> append("2"));
+            assertReports("1", producer::flush);
+            producer.flush();
+        });
+
+        assertReports("1", () -> append("3"));
+        assertReports("1", producer::flush);
+    }
+
+    @Test
+    void threadsRepeatTheirOwnEntriesInAnyOrder() throws Exception {
+        inOtherThread(() -> append("1"));
+        lose("2");
+
+        append("2");
+        inOtherThread(() -> append("1"));
+        accept(2);
+
+        producer.flush();
+        inOtherThread(producer::flush);
+    }
+
+    @Test
+    void aConflictStopsNoEntryAndIsThrownByAFlush() throws Exception {
+        CompletableFuture<Appended> used = append("used").get(0);
+        accept(1);
+        assertThat(failureOf(used).reason()).isEqualTo(Reason.ID_CONFLICT);
+
+        append("2");
+        accept(1);
+
+        assertReports("used", producer::flush);
+    }
+
+    @Test
+    void aLossThatNoLongerFitsIntoMemoryIsStillThrown() throws Exception {
+        String[] full = IntStream.range(0, Producer.MIN_BUFFER_BYTES / PendingAppend.OVERHEAD_BYTES)
+                .mapToObj(Integer::toString)
+                .toArray(String[]::new);
+        lose("old");
+        assertReports("old", () -> append("next"));
+        lose(full);
+        append(full);
+        accept(full.length);
+
+        append("old"); // is a new entry by now
+        accept(1);
+
+        assertReports("old", producer::flush);
+    }
+
+    @Test
+    void callbacksRunInOrderAndHaveReturnedAfterAFlush() throws Exception {
+        List<String> seen = new ArrayList<>();
+        String[] ids = IntStream.range(0, 100).mapToObj(Integer::toString).toArray(String[]::new);
+        append(ids).forEach(append -> append.thenAccept(done -> seen.add(done.id())));
+
+        accept(ids.length);
+        producer.flush();
+
+        assertThat(seen).containsExactly(ids);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"@log", "@other"})
+    void aCallbackCanWaitForOtherAppendsInAnyWay(String name) throws Exception {
+        Log other = new Log(null, producer, name, AppendConditions.NONE);
+        List<CompletableFuture<Appended>> appends = append("1", "2", "3", "4");
+        Semaphore last = new Semaphore(0);
+        CompletableFuture<Void> all = CompletableFuture.allOf(
+                // The second of these must wait for room.
+                appends.get(0)
+                        .thenRun(() -> CompletableFuture.allOf(
+                                        other.append("a", new byte[40_000]), other.append("b", new byte[40_000]))
+                                .join()),
+                appends.get(1).thenRun(appends.get(2)::join),
+                appends.get(2).thenRun(last::acquireUninterruptibly),
+                appends.get(3).thenRun(last::release));
+
+        accept(6);
+
+        all.join();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.quorate.system.clients;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.quorate.apps.log.client.LogPosition;
@@ -68,7 +69,9 @@ class JavaClientTest {
                 .build();
     }
 
-    private static AppendException failureOf(CompletableFuture<?> append) {
+    /** Also gives the entry up. */
+    private static AppendException failureOf(Quorate quorate, CompletableFuture<?> append) {
+        assertThatThrownBy(quorate::flush).isInstanceOf(QuorateException.class);
         return (AppendException)
                 catchThrowableOfType(CompletionException.class, append::join).getCause();
     }
@@ -121,7 +124,8 @@ class JavaClientTest {
     void idsAndConditionsHaveTypedOutcomes(SignedBy signer) {
         try (Quorate quorate = client(signer)) {
             Log log = quorate.log("acme/ids-" + signer);
-            assertThat(failureOf(log.ifExists().append("early")).code()).contains("NO_SUCH_LOG");
+            assertThat(failureOf(quorate, log.ifExists().append("early")).code())
+                    .contains("NO_SUCH_LOG");
 
             CompletableFuture<Appended> first = log.append("a", "one");
             CompletableFuture<Appended> same = log.append("a", "one");
@@ -130,11 +134,11 @@ class JavaClientTest {
 
             assertThat(first.join()).isEqualTo(new Appended(1, "a", Appended.Status.NEW));
             assertThat(same.join()).isEqualTo(new Appended(1, "a", Appended.Status.REPEATED));
-            assertThat(failureOf(other).reason()).isEqualTo(Reason.ID_CONFLICT);
+            assertThat(failureOf(quorate, other).reason()).isEqualTo(Reason.ID_CONFLICT);
             assertThat(largest.join().index()).isEqualTo(2);
             assertThat(log.appendAt(2, "c", bytes("late")).join()).isEqualTo(new AppendOutcome.IndexMismatch(3));
             assertThat(log.appendAt(3, "c", bytes("next")).join()).isEqualTo(new Appended(3, "c", Appended.Status.NEW));
-            AppendException changed = failureOf(log.ifRevision(7).append("d"));
+            AppendException changed = failureOf(quorate, log.ifRevision(7).append("d"));
             assertThat(changed.code()).contains("TERMS_CHANGED");
             assertThat(changed.mayHaveTakenEffect() || changed.isRetryable()).isFalse();
             assertThat(log.find("acme", "b")).contains(2L);
@@ -173,7 +177,7 @@ class JavaClientTest {
             assertThat(fromOldest.poll(WAIT)).extracting(ProvenEntry::text).containsExactly("d");
             assertThat(fromOldest.poll(Duration.ofMillis(50))).isEmpty();
             assertThat(log.append("b", "b").join()).isEqualTo(new Appended(2, "b", Appended.Status.REPEATED));
-            assertThat(failureOf(log.append("c", "other")).reason()).isEqualTo(Reason.ID_CONFLICT);
+            assertThat(failureOf(quorate, log.append("c", "other")).reason()).isEqualTo(Reason.ID_CONFLICT);
 
             Log other = quorate.log("acme/other");
             other.append("a").join();
@@ -239,7 +243,7 @@ class JavaClientTest {
     /** With this timeout, a call that is repeated would not end. */
     private static void assertMistake(Reason reason, String url, QuorateBuilder builder) {
         try (Quorate quorate = builder.urls(url).timeout(Duration.ofDays(1)).build()) {
-            AppendException failure = failureOf(quorate.log("acme/a").append("a"));
+            AppendException failure = failureOf(quorate, quorate.log("acme/a").append("a"));
             assertThat(failure.reason()).as(failure.getMessage()).isEqualTo(reason);
             assertThat(failure).hasMessageContaining(url.replaceFirst("/$", ""));
             assertThat(failure.mayHaveTakenEffect()).isFalse();

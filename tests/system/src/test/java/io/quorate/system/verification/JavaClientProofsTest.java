@@ -118,6 +118,7 @@ class JavaClientProofsTest {
                         + "00".repeat(32) + "'}}"));
         try (Quorate quorate = impatient()) {
             assertUnproven(quorate.log("alice/old").append("a", "other data"));
+            assertUnproven(catchThrowableOfType(QuorateException.class, quorate::flush));
         }
     }
 

@@ -2,20 +2,20 @@ package io.quorate.sdk;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads of a {@link Producer}, which limits their number. They are no daemons, so a program that ends without closing its client still
+ * The threads of a {@link Producer}, which send or run callbacks. They are no daemons, so a program that ends without closing its client still
  * sends its entries. They end after a second without work. Thread-safe.
  */
-final class SenderThreads {
+final class ProducerThreads implements Executor {
     @SuppressWarnings("HashKeys") // threads are hashed by identity
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
-    private final ExecutorService pool =
+    private final ThreadPoolExecutor pool =
             new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), this::create);
 
     private Thread create(Runnable work) {
@@ -26,7 +26,8 @@ final class SenderThreads {
         return thread;
     }
 
-    void run(Runnable task) {
+    @Override
+    public void execute(Runnable task) {
         pool.execute(task);
     }
 
@@ -34,12 +35,14 @@ final class SenderThreads {
         return threads.contains(Thread.currentThread());
     }
 
-    /** Waits until all have ended, unless this thread is interrupted. */
+    /** Waits until all have ended, unless this thread is interrupted. The pool stays open for the futures that are incomplete then. */
     void stop() {
-        pool.shutdown();
+        pool.setKeepAliveTime(0, TimeUnit.SECONDS);
         try {
-            for (Thread thread : threads) {
-                thread.join();
+            while (threads.stream().anyMatch(Thread::isAlive)) {
+                for (Thread thread : threads) {
+                    thread.join();
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -241,6 +241,23 @@ test("with a genesis, many appends are proven, and so are repetitions, refusals 
   assert.deepEqual(await append(), expected("repeated"));
 });
 
+test("no repetition hides that a larger call was appended out of order", async (t) => {
+  const { url } = await serve(t, async (request, response) => {
+    const { method, params } = (await json(request)) as { method: string; params: quorate.JsonObject };
+    const reverse = ({ entries }: quorate.JsonObject) => Array.isArray(entries) && entries.reverse();
+    const isLarge = Array.isArray(params?.entries) && params.entries.length > 1;
+    if (isLarge) reverse(params);
+    const result = (await writer.call(method, params)) as quorate.JsonObject;
+    if (isLarge) reverse(result);
+    response.end(quorate.stringifyJson({ result }));
+  });
+  const entries = ["1", "2", "3"].map((id) => ({ id, data: "x".repeat(30_000) }));
+  await assert.rejects(new quorate.Client(url, { genesis }).appendAll(unique(), entries), {
+    name: "IncompleteAppendError",
+    message: /1 of 3 entries .* not in the order/,
+  });
+});
+
 test("an append is not proven if a node in between drops it, or changes its result", async (t) => {
   const log = unique();
   const { height, txId } = await writer.appendLog(log, "first", { id: "a" });

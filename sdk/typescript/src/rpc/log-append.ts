@@ -1,7 +1,7 @@
 // Appends that a node signs.
 import { requireIterable, requireText, requireType } from "../arguments.js";
 import { bytesOf, toHex, type Content } from "../bytes.js";
-import { messageOf, QuorateError, wellFormed } from "../errors.js";
+import { messageOf, QuorateError, ReceiptRefusedError, wellFormed } from "../errors.js";
 import { requireLogName } from "../receipt/range.js";
 import { boolean, list, map, oneOf, openObject, optional, text, uint31, uint63, withDefault } from "../shape.js";
 import { BatchSize } from "./batch-size.js";
@@ -154,7 +154,9 @@ export async function appendAll(nodes: Nodes, log: string, given: Iterable<NewEn
       isFresh = true;
     } catch (cause) {
       // The size may be the reason: the link may be slow, or a node or proxy may have a lower limit.
-      if (!isLarge || !(cause instanceof RequestError)) throw incomplete(messageOf(cause), cause);
+      // But a repetition would hide a wrong order, which is not checked for repeated entries.
+      const mayPass = isLarge && cause instanceof RequestError && !(cause.cause instanceof ReceiptRefusedError);
+      if (!mayPass) throw incomplete(messageOf(cause), cause);
       size.reset();
       isFresh = false;
     }

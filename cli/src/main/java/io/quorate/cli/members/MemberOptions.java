@@ -27,8 +27,12 @@ final class MemberOptions {
             description = "The member's owner key, as quorate member show prints it. Default: that of the member file.")
     private Optional<String> owner = Optional.empty();
 
+    /** The file may be a pipe, which can be read only once. */
+    private Optional<MemberFile> loaded = Optional.empty();
+
     MemberFile file() {
-        return MemberFileOption.read(file);
+        loaded = Optional.of(loaded.orElseGet(() -> MemberFileOption.read(file)));
+        return loaded.orElseThrow();
     }
 
     PublicKey owner() {

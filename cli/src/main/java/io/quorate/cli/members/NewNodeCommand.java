@@ -1,5 +1,6 @@
 package io.quorate.cli.members;
 
+import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.cli.genesis.NodeKeySet;
 import io.quorate.cli.genesis.NodeSettings;
@@ -7,6 +8,7 @@ import io.quorate.cli.options.JsonFiles;
 import io.quorate.cli.options.KeystorePassphrase;
 import io.quorate.cli.terminal.Draft;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.crypto.signature.SignatureScheme;
@@ -17,7 +19,7 @@ import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.PassphraseSource;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
-import java.nio.file.Files;
+import io.quorate.protocol.types.Genesis;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +78,11 @@ final class NewNodeCommand implements Callable<Integer> {
     public Integer call() {
         // No key is generated for a command line that is wrong.
         NodeSettings settings = settings();
-        SignatureScheme votes = Chains.votes(GenesisFile.read(chain));
+        // A pipe can be read only once.
+        byte[] content = FileErrors.explain(
+                "cannot read genesis file " + chain, () -> TextFile.read(chain, GenesisFormat.MAX_BYTES));
+        Genesis genesis = GenesisFile.parse(content, "genesis file " + chain);
+        SignatureScheme votes = Chains.votes(genesis);
         Path settingsFile = directory.resolve(NodeSettings.FILE);
         Path nodeProof = directory.resolve("node-proof.json");
         Path operatorProof = directory.resolve("operator-proof.json");
@@ -86,7 +92,7 @@ final class NewNodeCommand implements Callable<Integer> {
                         file + " already exists, so a node seems to be set up here: choose another --dir");
             }
         }
-        copyGenesis();
+        copyGenesis(content, genesis);
         NodeKeySet keys = generateKeys(votes);
         JsonFiles.write(nodeProof, member.prove(keys.node(), Role.NODE));
         JsonFiles.write(operatorProof, member.prove(keys.operator(), Role.OPERATOR));
@@ -116,13 +122,11 @@ final class NewNodeCommand implements Callable<Integer> {
         return settings;
     }
 
-    private void copyGenesis() {
+    private void copyGenesis(byte[] content, Genesis genesis) {
         Path copy = directory.resolve(NodeSettings.GENESIS);
         if (!FileErrors.exists(copy)) {
-            NewMemberCommand.write(copy, FileErrors.explain("cannot read " + chain, () -> Files.readAllBytes(chain)));
-        } else if (!GenesisFile.read(copy)
-                .chain()
-                .equals(GenesisFile.read(chain).chain())) {
+            NewMemberCommand.write(copy, content);
+        } else if (!GenesisFile.read(copy).chain().equals(genesis.chain())) {
             throw OperatorException.usage(copy + " is the genesis of another chain: choose another --dir");
         }
     }

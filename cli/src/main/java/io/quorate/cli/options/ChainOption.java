@@ -2,6 +2,7 @@ package io.quorate.cli.options;
 
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.types.Genesis;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The option that names a chain, for commands that need its genesis. */
@@ -13,7 +14,11 @@ public final class ChainOption {
             description = "The chain: a name, or the path of a genesis file.")
     private String chain = "";
 
+    /** The file may be a pipe, which can be read only once. */
+    private Optional<Genesis> loaded = Optional.empty();
+
     public Genesis genesis() {
-        return Chains.load(chain);
+        loaded = Optional.of(loaded.orElseGet(() -> Chains.load(chain)));
+        return loaded.orElseThrow();
     }
 }

@@ -19,13 +19,16 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,6 +60,27 @@ class CeremonyTest {
                 .containsPattern("validator +a +stake 100 +25.0%")
                 .containsPattern("validator +b +stake 300 +75.0%")
                 .contains("\n  quorate --config node.toml\n");
+    }
+
+    /** A second read would wait for ever. */
+    @Test
+    @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aFurtherNodeTakesItsFilesFromPipes() throws Exception {
+        List<Process> writers = new ArrayList<>();
+        try {
+            for (String name : List.of("a.json", "genesis.json")) {
+                String pipe = directory.resolve(name + ".pipe").toString();
+                assertThat(new ProcessBuilder("mkfifo", pipe).start().waitFor()).isZero();
+                writers.add(new ProcessBuilder("cp", directory.resolve(name).toString(), pipe).start());
+            }
+
+            succeed("member new-node --member @a.json.pipe --chain @genesis.json.pipe --dir @piped");
+
+            assertThat(directory.resolve("piped/genesis.json"))
+                    .hasSameBinaryContentAs(directory.resolve("genesis.json"));
+        } finally {
+            writers.forEach(Process::destroy);
+        }
     }
 
     @Test

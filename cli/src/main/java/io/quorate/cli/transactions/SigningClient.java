@@ -117,14 +117,19 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
          * @throws OperatorException if the result is of another module, or not of the expected kind
          */
         public <R extends Message> R result(ModuleSchema<?, ?, R, ?> module, Predicate<R> expected) {
-            List<byte[]> results = result.results();
+            return results(1, module, expected).get(0);
+        }
+
+        /** Like {@link #result}, for a transaction of this many operations. */
+        public <R extends Message> List<R> results(int count, ModuleSchema<?, ?, R, ?> module, Predicate<R> expected) {
             try {
-                if (results.size() == 1
-                        && Result.envelope(results.get(0)).getModule().equals(module.name())) {
-                    R message = Result.decode(module.result(), results.get(0));
-                    if (expected.test(message)) {
-                        return message;
-                    }
+                List<R> matching = result.results().stream()
+                        .filter(each -> Result.envelope(each).getModule().equals(module.name()))
+                        .map(each -> Result.decode(module.result(), each))
+                        .filter(expected)
+                        .toList();
+                if (result.results().size() == count && matching.size() == count) {
+                    return matching;
                 }
             } catch (IllegalArgumentException e) {
                 // A malformed result matches no operation.

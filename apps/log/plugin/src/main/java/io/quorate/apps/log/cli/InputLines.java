@@ -4,90 +4,104 @@ import io.quorate.api.text.Utf8Text;
 import io.quorate.apps.log.client.NewEntry;
 import io.quorate.crypto.file.TextFile;
 import io.quorate.modules.log.LogCalls;
+import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Bytes;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.nio.file.FileSystemException;
-import java.util.AbstractList;
-import java.util.Arrays;
-import java.util.stream.IntStream;
+import java.util.function.Consumer;
 
 /**
- * The entries of {@code quorate log append --lines}. Each has an id, so that the command can be repeated. Neither the data
- * nor the ids depend on line ends, byte order marks or blank lines, which an editor may change between two attempts.
+ * Turns the input of {@code quorate log append --lines} into entries, as it arrives. Each has an id, so that the command can be repeated.
+ * Neither the data nor the ids depend on line ends, byte order marks or blank lines, which an editor may change between two attempts.
+ * Not thread-safe.
  */
-final class InputLines extends AbstractList<NewEntry> {
-    static final int MAX_INPUT_BYTES = 64 << 20;
+final class InputLines {
+    private static final int BYTE_ORDER_MARK_BYTES = 3;
 
-    private final byte[] input;
+    private final InputStream input;
     private final String idPrefix;
+    private final byte[] buffer = new byte[16 << 10];
+    private final ByteArrayOutputStream begun = new ByteArrayOutputStream();
+    private long number = 1;
+    private long entries;
+    private byte previous;
 
-    /** For each entry, the offset of its line. */
-    private final int[] starts;
+    /** @param number the one that an editor shows */
+    record Line(long number, NewEntry entry) {}
 
-    /** @throws OperatorException if any line could not be appended */
-    InputLines(byte[] input, String idPrefix) {
+    InputLines(InputStream input, String idPrefix) {
         this.input = input;
         this.idPrefix = idPrefix;
-        this.starts = IntStream.range(0, input.length)
-                .filter(at -> startsLine(at) && !text(at).isBlank())
-                .toArray();
-        var unused = OperatorException.check(
-                "--id, with the number of the last entry: ", () -> LogCalls.requireId(id(starts.length - 1)));
     }
 
-    @Override
-    public int size() {
-        return starts.length;
-    }
-
-    @Override
-    public NewEntry get(int entry) {
-        return new NewEntry(id(entry), Bytes.ofText(text(starts[entry])));
-    }
-
-    /** The number that an editor shows for the line of an entry. */
-    long lineOf(int entry) {
-        return lineAt(starts[entry]);
-    }
-
-    private long lineAt(int start) {
-        return IntStream.rangeClosed(0, start).filter(this::startsLine).count();
-    }
-
-    private boolean startsLine(int at) {
-        return at == 0 || input[at - 1] == '\n' || (input[at - 1] == '\r' && input[at] != '\n');
-    }
-
-    private String id(int entry) {
-        return idPrefix + "-" + (entry + 1);
-    }
-
-    private String text(int start) {
-        int end = start;
-        while (end < input.length && input[end] != '\n' && input[end] != '\r') {
-            end++;
+    /**
+     * Waits for more input, and passes on the lines that it completes.
+     *
+     * @return false at the end of the input
+     * @throws OperatorException at a line that could not be appended
+     */
+    boolean read(Consumer<Line> each) {
+        int count = FileErrors.explain("cannot read line " + number, () -> input.read(buffer));
+        for (int at = 0; at < count; at++) {
+            byte next = buffer[at];
+            if (next == '\r' || (next == '\n' && previous != '\r')) {
+                endLine(each);
+            } else if (next != '\n') {
+                begun.write(next);
+                requireLength(begun.size() - BYTE_ORDER_MARK_BYTES);
+            }
+            previous = next;
         }
+        if (count < 0) {
+            endLine(each);
+        }
+        return count >= 0;
+    }
+
+    /** Whether a part of a line was read, but not its end. */
+    boolean isWithinLine() {
+        return begun.size() > 0;
+    }
+
+    private void endLine(Consumer<Line> each) {
+        String text = text(begun.toByteArray());
+        if (!text.isBlank()) {
+            String id = idPrefix + "-" + ++entries;
+            each.accept(new Line(
+                    number,
+                    OperatorException.check(
+                            "--id is too long for the number of line " + number + ": ",
+                            () -> new NewEntry(id, Bytes.ofText(text)))));
+        }
+        begun.reset();
+        number++;
+    }
+
+    private String text(byte[] bytes) {
         Bytes line;
         try {
             // Any line may have a byte order mark, because the input may be several files in a row.
-            line = Bytes.of(TextFile.content(Arrays.copyOfRange(input, start, end), "the input"));
+            line = Bytes.of(TextFile.content(bytes, "the input"));
         } catch (FileSystemException e) {
-            throw refusal(start, "is encoded in UTF-16: save the input as UTF-8");
+            throw refusal("is encoded in UTF-16: save the input as UTF-8");
         }
-        if (line.length() > LogCalls.MAX_DATA_BYTES) {
-            throw refusal(
-                    start, "has " + line.length() + " bytes, and an entry has at most " + LogCalls.MAX_DATA_BYTES);
-        }
-        String text =
-                Utf8Text.of(line).orElseThrow(() -> refusal(start, "is not valid UTF-8: save the input as UTF-8"));
+        requireLength(line.length());
+        String text = Utf8Text.of(line).orElseThrow(() -> refusal("is not valid UTF-8: save the input as UTF-8"));
         if (text.indexOf('\0') >= 0) {
-            throw refusal(
-                    start, "has a zero byte, as UTF-16 and binary files do: remove it, or save the input as UTF-8");
+            throw refusal("has a zero byte, as UTF-16 and binary files do: remove it, or save the input as UTF-8");
         }
         return text;
     }
 
-    private OperatorException refusal(int start, String problem) {
-        return OperatorException.usage("nothing was appended: line " + lineAt(start) + " " + problem);
+    private void requireLength(int bytes) {
+        if (bytes > LogCalls.MAX_DATA_BYTES) {
+            throw refusal("is longer than the " + LogCalls.MAX_DATA_BYTES + " bytes that an entry can have");
+        }
+    }
+
+    private OperatorException refusal(String problem) {
+        return OperatorException.usage("line " + number + " " + problem);
     }
 }

@@ -1,25 +1,24 @@
 package io.quorate.apps.log.cli;
 
-import io.quorate.api.json.Json;
 import io.quorate.apps.log.client.AppendConditions;
+import io.quorate.apps.log.client.BatchAppender;
 import io.quorate.apps.log.client.LogAnswers.Appended;
 import io.quorate.apps.log.client.LogClient;
 import io.quorate.apps.log.client.NewEntry;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DataStreams;
+import io.quorate.cli.terminal.LastWords;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
+import io.quorate.client.QuorateClient;
 import io.quorate.modules.log.LogCalls;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Bytes;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -42,7 +41,8 @@ import picocli.CommandLine.Parameters;
             "  quorate log append orders 'order 17 shipped' --id shipped-17",
             "  quorate log append @shared 'acme leads' --if-index 8",
             "  quorate log append images - < image.png",
-            "  quorate log append events --lines --data-file events.jsonl --id import-7"
+            "  quorate log append events --lines --data-file events.jsonl --id import-7",
+            "  tail -n +1 -f events.jsonl | quorate log append events --lines --id events"
         })
 final class LogAppendCommand implements Callable<Integer> {
     static final int NOT_APPENDED = 3;
@@ -66,8 +66,8 @@ final class LogAppendCommand implements Callable<Integer> {
             names = "--lines",
             description =
                     "Append one entry for each line of --data-file, or else of standard input, in their order. It leaves out"
-                            + " line ends, byte order marks and blank lines. The command first reads and checks all input, which is up to"
-                            + " 64 MiB of UTF-8. The Nth entry gets the id ID-N.")
+                            + " line ends, byte order marks and blank lines. The input is UTF-8. The lines of a pipe are appended as they"
+                            + " arrive, and a file of up to 64 MiB is checked first. The Nth entry gets the id ID-N.")
     private boolean lines;
 
     @Option(
@@ -99,9 +99,6 @@ final class LogAppendCommand implements Callable<Integer> {
 
     /** The given id, or a random one. */
     private String usedId = "";
-
-    /** How many entries of {@code --lines} have their outcome. */
-    private int linesDone;
 
     LogAppendCommand(Terminal terminal) {
         this.terminal = terminal;
@@ -153,57 +150,20 @@ final class LogAppendCommand implements Callable<Integer> {
             throw OperatorException.usage(
                     "--lines reads --data-file or standard input, and cannot be combined with DATA or --if-index");
         }
-        InputLines input = new InputLines(
-                new DataStreams(terminal)
-                        .file(file.orElse(DataStreams.STANDARD_INPUT), InputLines.MAX_INPUT_BYTES)
-                        .toBytes(),
-                usedId);
+        LineSource source = LineSource.open(file.orElse(DataStreams.STANDARD_INPUT), terminal, usedId);
         RpcClient client = node.client();
         Optional<SigningClient> local = signing.client(client, terminal);
         String name = LogCommand.fullName(log, client, local);
-        List<Appended> creating = new ArrayList<>();
-        Consumer<Appended> report = result -> {
-            result.created().ifPresent(created -> creating.add(result));
-            reportLine(input, result);
-        };
-        boolean isComplete;
-        try {
-            isComplete = adviceIfInterrupted()
-                    .during(() -> local.isPresent()
-                            ? appender(local.get(), name).appendAll(input, report)
-                            : client.typedSeries(
-                                    "log.appendBatch",
-                                    typed -> new LogClient(typed, Optional.empty())
-                                            .appendAll(name, input, conditions(), report)));
-        } catch (OperatorException e) {
-            if (linesDone == input.size()) {
-                throw e; // only the output has failed, so no line is left to name
-            }
-            throw OperatorException.failure(
-                    "line " + input.lineOf(linesDone) + ": " + e.getMessage() + "; the lines before it are in the log: "
-                            + howToRepeat(),
-                    e);
-        }
-        if (isComplete && !node.isJson()) {
-            terminal.show((linesDone == 1 ? "1 line is in " : linesDone + " lines are in ") + name);
-        }
-        for (Appended result : creating) {
-            noteCreation(client, result);
-        }
-        if (!isComplete) {
-            terminal.messages().show("the command has stopped after line " + input.lineOf(linesDone - 1));
-        }
-        return isComplete ? 0 : NOT_APPENDED;
+        return new LineImport(terminal, node.isJson(), name, source, howToRepeat())
+                .run(
+                        local.isPresent() ? appender(local.get(), name)::appendFirst : signedByNode(client, name),
+                        result -> noteCreation(client, result));
     }
 
-    private void reportLine(InputLines input, Appended result) {
-        linesDone++;
-        if (node.isJson()) {
-            terminal.print(Json.printable(Json.of(result)));
-        }
-        if (result.index().isEmpty()) {
-            terminal.messages().show("line " + input.lineOf(linesDone - 1) + ": " + describe(result));
-        }
+    private LineImport.Appender signedByNode(RpcClient client, String name) {
+        BatchAppender batches =
+                new BatchAppender(new QuorateClient(client.connection()), name, conditions(), Optional.empty());
+        return entries -> client.typedSeries("log.appendBatch", typed -> batches.appendFirst(entries));
     }
 
     private AppendConditions conditions() {
@@ -226,7 +186,8 @@ final class LogAppendCommand implements Callable<Integer> {
     }
 
     private LastWords adviceIfInterrupted() {
-        return new LastWords(terminal, "interrupted before the outcome was known: " + howToRepeat());
+        return new LastWords(
+                () -> terminal.messages().show("interrupted before the outcome was known: " + howToRepeat()));
     }
 
     private String howToRepeat() {
@@ -234,7 +195,7 @@ final class LogAppendCommand implements Callable<Integer> {
                 + (id.isPresent() ? "the same --id" : "--id " + usedId);
     }
 
-    private static String describe(Appended result) {
+    static String describe(Appended result) {
         String log = result.log();
         if (result.index().isPresent()) {
             return result.outcome().equals("appended")

@@ -11,7 +11,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,28 +19,29 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class InterruptedAppendTest {
     public static void main(String[] words) {
-        Program.run(words, Terminal.system(), (config, keys, reload) -> {}, TestKeyCost.CHEAP);
+        System.exit(Program.run(words, Terminal.system(), (config, keys, reload) -> {}, TestKeyCost.CHEAP));
+    }
+
+    /** Prepares the command as a process of its own. */
+    static ProcessBuilder command(String... words) {
+        Stream<String> java = Stream.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                InterruptedAppendTest.class.getName());
+        return new ProcessBuilder(Stream.concat(java, Stream.of(words)).toList());
     }
 
     @Test
-    void anInterruptedImportNamesTheIdThatResumesIt() throws Exception {
+    void anInterruptedImportNamesTheOpenLinesAndTheIdThatResumesIt() throws Exception {
         try (ServerSocket node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             node.setSoTimeout(60_000);
-            Process command = new ProcessBuilder(List.of(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-XX:TieredStopAtLevel=1",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            getClass().getName(),
-                            "log",
-                            "append",
-                            "@orders",
-                            "--lines",
-                            "--rpc=http://127.0.0.1:" + node.getLocalPort()))
+            Process command = command(
+                            "log", "append", "@orders", "--lines", "--rpc=http://127.0.0.1:" + node.getLocalPort())
                     .start();
             try (OutputStream input = command.getOutputStream()) {
-                input.write('x');
+                input.write("x\n\ny\n".getBytes(UTF_8));
             }
             try (Socket request = node.accept()) {
                 assertThat(request.getInputStream().read()).isPositive();
@@ -48,7 +49,8 @@ class InterruptedAppendTest {
                 command.toHandle().destroy();
 
                 assertThat(new String(command.getErrorStream().readAllBytes(), UTF_8))
-                        .containsPattern("interrupted .* repeat the command with --id [0-9a-f-]{36}");
+                        .contains("lines 1 to 3 were read, with an unknown outcome")
+                        .containsPattern("interrupted: .* repeat the command with --id [0-9a-f-]{36}");
             } finally {
                 command.destroyForcibly();
             }

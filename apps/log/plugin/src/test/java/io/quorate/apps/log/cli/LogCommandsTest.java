@@ -21,6 +21,7 @@ import io.quorate.modules.log.LogTables;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.cluster.TestKeyCost;
 import io.quorate.protocol.types.Bytes;
+import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -141,7 +142,7 @@ class LogCommandsTest {
     }
 
     @Test
-    void aLongLogIsReadProvenAndTrimmedInSeveralCalls() throws InterruptedException {
+    void aLongLogIsReadProvenAndTrimmedInSeveralCalls() throws Exception {
         Operation append = LogCalls.append("alice/long", Bytes.ofText("x"));
         SigningClient writer = new SigningClient(
                 RpcClient.at(cluster.node("alice").rpcUrl()),
@@ -254,6 +255,76 @@ class LogCommandsTest {
     }
 
     @Test
+    void theLinesOfAPipeAreAppendedAsTheyArriveAndASignalSaysWhereToResume() throws Exception {
+        Process command = InterruptedAppendTest.command(words("log append tailed --lines --id tail"))
+                .start();
+        try (OutputStream input = command.getOutputStream();
+                BufferedReader messages = command.errorReader(UTF_8)) {
+            input.write("a\n".getBytes(UTF_8));
+            input.flush();
+            assertThat(messages.lines().anyMatch("1 line is in alice/tailed"::equals))
+                    .isTrue();
+            input.write("\nb\nc\nunfin".getBytes(UTF_8));
+            input.flush();
+            assertThat(messages.lines().anyMatch("3 lines are in alice/tailed"::equals))
+                    .isTrue();
+
+            command.toHandle().destroy();
+
+            assertThat(messages.readLine())
+                    .contains(
+                            "the input is in alice/tailed up to line 4; the next line has no end yet", "the same --id");
+            assertThat(command.waitFor()).isEqualTo(143);
+        } finally {
+            command.destroyForcibly();
+        }
+        pipe("log append tailed --lines --id tail", "a\n\nb\nc\nunfinished\n".getBytes(UTF_8), false);
+        assertThat(run(0, "log read tailed")).isEqualTo("a\nb\nc\nunfinished\n");
+    }
+
+    @Test
+    void aBadLineEndsAPipeAfterTheLinesBeforeItButStopsAllOfAFile() throws Exception {
+        Path file = Files.writeString(directory.resolve("zero"), "a\n\0\nb\n");
+        ProcessBuilder command = InterruptedAppendTest.command(words("log append zeros --lines"));
+
+        Process redirected = command.redirectInput(file.toFile()).start();
+        assertThat(redirected.getErrorStream())
+                .asString(UTF_8)
+                .contains("nothing was appended: line 2 has a zero byte");
+        assertThat(redirected.waitFor()).isEqualTo(2);
+
+        Process piped = command.redirectInput(ProcessBuilder.Redirect.PIPE).start();
+        try (OutputStream input = piped.getOutputStream()) {
+            Files.copy(file, input);
+        }
+        assertThat(piped.getErrorStream()).asString(UTF_8).contains("line 2 has a zero byte", "up to line 1");
+        assertThat(piped.waitFor()).isEqualTo(2);
+        assertThat(run(0, "log read zeros")).isEqualTo("a\n");
+    }
+
+    @Test
+    void linesThatTheCommandSignsShareTransactionsAndStopAtAConflictOrAFullWindow() throws Exception {
+        run(0, "key generate --purpose=instance --name=batcher --no-passphrase --base-path=DIR");
+        run(0, "instance register batcher --prefix batched --prefix @narrow --key-file DIR/keystore/batcher.json");
+        run(0, "log share @narrow --members alice --attested --window 5 --alice");
+        run(0, "log append batched other --id i-14");
+        Files.writeString(directory.resolve("twenty"), "x\n".repeat(20));
+        String options = " --lines --id i --data-file DIR/twenty --key-file DIR/keystore/batcher.json";
+
+        CommandResult result = CommandResult.of(words("log append batched --json" + options));
+
+        assertThat(result.err()).contains("stopped after line 14");
+        assertThat(result.out()
+                        .lines()
+                        .map(line -> Json.read(line.getBytes(UTF_8)).get("txId"))
+                        .distinct())
+                .hasSizeLessThan(7);
+        assertThat(run(0, "log read batched")).isEqualTo("other\n" + "x\n".repeat(13));
+        cluster.await("the new log", () -> run(0, "log list").contains("@narrow"));
+        assertThat(run(1, "log append @narrow" + options)).contains("WINDOW_FULL", "up to line 5:");
+    }
+
+    @Test
     void anOutputThatClosesAtTheLastLineIsReportedAsThat() throws IOException {
         PrintStream closed = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
         closed.close();
@@ -282,14 +353,34 @@ class LogCommandsTest {
 
     /** The error of a command whose node executes a method, but whose connection breaks before the answer. */
     private String losing(String method, String line) throws IOException {
+        CommandResult result = through(line, (called, node) -> {
+            byte[] answer = node.answer();
+            return called.equals(method) ? new byte[0] : answer;
+        });
+        assertThat(result.status()).as("%s", result).isOne();
+        return result.err();
+    }
+
+    private interface Forwarding {
+        byte[] answer() throws IOException;
+    }
+
+    private interface Proxy {
+        /** Without any byte, the connection breaks. */
+        byte[] answer(String method, Forwarding node) throws IOException;
+    }
+
+    private CommandResult through(String line, Proxy between) throws IOException {
         HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         proxy.createContext("/", exchange -> {
             byte[] request = exchange.getRequestBody().readAllBytes();
-            URLConnection node = new URL(cluster.node("alice").rpcUrl()).openConnection();
-            node.setDoOutput(true);
-            node.getOutputStream().write(request);
-            byte[] answer = node.getInputStream().readAllBytes();
-            if (!Json.read(request).get("method").asText().equals(method)) {
+            byte[] answer = between.answer(Json.read(request).get("method").asText(), () -> {
+                URLConnection node = new URL(cluster.node("alice").rpcUrl()).openConnection();
+                node.setDoOutput(true);
+                node.getOutputStream().write(request);
+                return node.getInputStream().readAllBytes();
+            });
+            if (answer.length > 0) {
                 exchange.sendResponseHeaders(200, answer.length);
                 exchange.getResponseBody().write(answer);
             }
@@ -300,9 +391,7 @@ class LogCommandsTest {
             String[] words = words(line);
             words[words.length - 1] =
                     "--rpc=http://127.0.0.1:" + proxy.getAddress().getPort();
-            CommandResult result = CommandResult.of(words);
-            assertThat(result.status()).as("%s", result).isOne();
-            return result.err();
+            return CommandResult.of(words);
         } finally {
             proxy.stop(0);
         }

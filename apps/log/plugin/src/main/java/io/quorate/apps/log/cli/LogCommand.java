@@ -6,7 +6,6 @@ import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.LogAnswers.ListedLog;
 import io.quorate.apps.log.client.LogAnswers.LogDetails;
 import io.quorate.apps.log.client.LogAnswers.LogList;
-import io.quorate.apps.log.client.LogAnswers.Trimmed;
 import io.quorate.apps.log.client.LogClient;
 import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.rpc.CallerNamespace;
@@ -17,10 +16,7 @@ import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
-import io.quorate.modules.log.LogCalls;
-import io.quorate.modules.log.LogModule;
 import io.quorate.modules.log.LogNames;
-import io.quorate.modules.proto.LogProto;
 import io.quorate.node.errors.OperatorException;
 import java.util.List;
 import java.util.Optional;
@@ -176,7 +172,8 @@ record LogCommand(Terminal terminal) implements CommandGroup {
             description =
                     "%nIn a log with a retention time, any writer can delete the entries that are older than that. An own log"
                             + " without one needs an operator key of its member. Deleted entries stay in old blocks until"
-                            + " those are pruned. Receipts of deleted entries stay valid.%n",
+                            + " those are pruned. Receipts of deleted entries stay valid. The command deletes nothing if your member's"
+                            + " storage budget would not last, and says how far it has come if it ends early.%n",
             footer = {"", "Example:", "  quorate log trim orders --before 1000"})
     int trim(
             @Parameters(paramLabel = "LOG", description = LOG) String log,
@@ -192,34 +189,26 @@ record LogCommand(Terminal terminal) implements CommandGroup {
         requirePositive("--before", before);
         RpcClient client = node.client();
         Optional<SigningClient> local = signing.client(client, terminal);
+        CallerNamespace caller = namespace(client, local);
         // Fixes the member, which a node that the client fails over to could complete differently.
-        String name = fullName(log, client, local);
-        long count = 0;
-        Trimmed last;
-        do {
-            if (local.isPresent()) {
-                SigningClient.Done done = local.get().perform(LogCalls.trim(name, before));
-                last = Trimmed.of(
-                        name, done.result(LogModule.SCHEMA, LogProto.Result::hasTrimmed), done.height(), done.id());
-            } else {
-                last = client.typed("log.trim", typed -> new LogClient(typed, Optional.empty()).trim(name, before));
-            }
-            count += last.count();
-        } while (last.more());
-        if (!node.printed(Json.of(last).put("count", count), terminal)) {
-            terminal.show("deleted " + count + (count == 1 ? " entry" : " entries") + " of " + name
-                    + ", which now begins at index " + last.oldest()
-                    + (last.oldest() < before ? "; the log has no further entry that may be deleted" : ""));
+        String name =
+                OperatorException.check("", () -> LogNames.require(LogNames.isShort(log) ? caller.complete(log) : log));
+        if (caller.member().isPresent()) {
+            new TrimBudget(client, caller.member().get(), name, before).require();
         }
+        new Trimming(terminal, node, client, local, name, before).run();
         return 0;
     }
 
     /** Completes a name with the member of the local key, or else of the node. */
     static String fullName(String log, RpcClient client, Optional<SigningClient> local) throws InterruptedException {
-        String full = LogNames.isShort(log)
-                ? (local.isPresent() ? local.get().namespace() : CallerNamespace.ofNode(client)).complete(log)
-                : log;
+        String full = LogNames.isShort(log) ? namespace(client, local).complete(log) : log;
         return OperatorException.check("", () -> LogNames.require(full));
+    }
+
+    private static CallerNamespace namespace(RpcClient client, Optional<SigningClient> local)
+            throws InterruptedException {
+        return local.isPresent() ? local.get().namespace() : CallerNamespace.ofNode(client);
     }
 
     static void requirePositive(String option, long value) {

@@ -81,8 +81,8 @@ final class StartOptions {
         return LogPosition.before(from.orElse(bounds.oldest()));
     }
 
-    /** A binary search, since the times of entries never decrease. */
-    private static long firstSince(long millis, LogClient logs, EntryPage bounds)
+    /** The first index from this time on. A binary search, since the times of entries never decrease. */
+    static long firstSince(long millis, LogClient logs, EntryPage bounds)
             throws RpcErrorException, IOException, InterruptedException {
         long low = bounds.oldest();
         long high = bounds.newest() + 1;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.store.TableReader;
 import io.quorate.cli.CommandResult;
@@ -37,8 +38,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -156,7 +159,28 @@ class LogCommandsTest {
         assertThat(run(1, "receipt --log long --from 2 --to 1251 --out DIR/range"))
                 .contains("its newest index is 1250");
 
-        assertThat(run(0, "log trim long --before 1250")).startsWith("deleted 1249 entries");
+        // The budget refills in time for the first transaction, but not for the second.
+        Iterator<Optional<Integer>> waits = List.of(Optional.of(1), Optional.<Integer>empty(), Optional.of(3_600_000))
+                .iterator();
+        CommandResult part = through("log trim long --before 1250 --json", (method, node) -> {
+            Optional<Integer> wait = method.equals("log.trim") ? waits.next() : Optional.empty();
+            return wait.isEmpty()
+                    ? node.answer()
+                    : ("{'error':{'code':" + ErrorCode.TRANSACTION_REFUSED.number()
+                                    + ",'message':'retry','data':{'code':'BUDGET_EXHAUSTED','retryAfterMillis':"
+                                    + wait.get() + "}}}")
+                            .replace('\'', '"')
+                            .getBytes(UTF_8);
+        });
+        assertThat(part.status()).isOne();
+        assertThat(part.err())
+                .contains(
+                        "BUDGET_EXHAUSTED",
+                        "has deleted 500 entries of alice/long, which now begins at index 501: repeat");
+        assertThat(part.out()).containsIgnoringWhitespaces("\"count\":500", "\"oldest\":501", "\"more\":true");
+        assertThat(losing("log.trim", "log trim long --before 502"))
+                .contains("its last transaction may delete up to 500");
+        assertThat(run(0, "log trim long --before 1250")).startsWith("deleted 748 entries");
 
         assertThat(run(0, "log read alice/long CHAIN")).isEqualTo("x\n");
         assertThat(run(1, "log follow long --from 1")).contains("now begins at index 1250");

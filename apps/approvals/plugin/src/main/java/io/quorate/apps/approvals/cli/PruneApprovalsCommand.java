@@ -5,12 +5,15 @@ import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.apps.approvals.client.ApprovalAnswers;
 import io.quorate.apps.approvals.client.AttemptSummary;
-import io.quorate.cli.rpc.ClientCommand;
+import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ExpectedChain;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.LastWords;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.approvals.ApprovalFailures;
 import io.quorate.modules.proto.ApprovalsProto.Call;
+import io.quorate.node.errors.OperatorException;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -22,7 +25,12 @@ import picocli.CommandLine.Mixin;
                 "%nAn attempt can be pruned once the chain's retention time has passed since its deadline, by default 30 days. That frees the quota of the member whose node relayed it. Attempts that were ever approved stay, for audits. The node's operator key signs, and --policy may also be the policy's name.%n",
         sortOptions = false,
         footer = {"", "Example:", "  quorate approval prune --policy acme/releases"})
-final class PruneApprovalsCommand extends ClientCommand<PruneApprovalsCommand.Pruned> {
+final class PruneApprovalsCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private final ClientOptions output = new ClientOptions();
+
     @Mixin
     final ExpectedChain chain = new ExpectedChain();
 
@@ -36,15 +44,45 @@ final class PruneApprovalsCommand extends ClientCommand<PruneApprovalsCommand.Pr
             @Doc("the number of attempts past their deadline that must be kept for now")
             int retained) {}
 
+    /** The thread of a signal reads it. */
+    private volatile Pruned done = new Pruned(0, 0);
+
     PruneApprovalsCommand(Terminal terminal) {
-        super(terminal);
+        this.terminal = terminal;
     }
 
     @Override
-    protected Pruned execute(RpcClient node, Terminal terminal) throws InterruptedException {
+    public Integer call() throws InterruptedException {
+        RpcClient node = output.client();
+        Pruned all;
+        try {
+            all = new LastWords(() -> terminal.messages().show("interrupted: " + reportPart()))
+                    .during(() -> pruneAll(node));
+        } catch (OperatorException e) {
+            throw done.pruned() == 0 ? e : OperatorException.failure(e.getMessage() + "; " + reportPart(), e);
+        }
+        if (!output.printed(all, terminal)) {
+            terminal.print(describe(all)
+                    + (all.retained() == 0
+                            ? ""
+                            : "; " + all.retained() + " more can be pruned after the retention time"));
+        }
+        return 0;
+    }
+
+    /** Prints the JSON of an unfinished run, and returns its text. */
+    private String reportPart() {
+        Pruned part = done;
+        output.printed(Json.of(part).put("more", true), terminal);
+        return "the command has " + describe(part) + " so far: repeat it to prune the rest";
+    }
+
+    private static String describe(Pruned answer) {
+        return "pruned " + answer.pruned() + (answer.pruned() == 1 ? " attempt" : " attempts");
+    }
+
+    private Pruned pruneAll(RpcClient node) throws InterruptedException {
         ObjectNode parameters = Json.object().put("policy", policy.reference().text());
-        int pruned = 0;
-        int retained = 0;
         while (true) {
             ApprovalAnswers.Listed page = node.call("approvals.ended", parameters, ApprovalAnswers.Listed.class);
             for (AttemptSummary attempt : page.attempts()) {
@@ -56,23 +94,15 @@ final class PruneApprovalsCommand extends ClientCommand<PruneApprovalsCommand.Pr
                         .setName(attempt.name())
                         .setAmendment(attempt.amendment());
                 if (NodeApprovals.sendUnless(node, call.build(), ApprovalFailures.RETAINED.code())) {
-                    pruned++;
+                    done = new Pruned(done.pruned() + 1, done.retained());
                 } else {
-                    retained++;
+                    done = new Pruned(done.pruned(), done.retained() + 1);
                 }
             }
             if (page.next().isEmpty()) {
-                return new Pruned(pruned, retained);
+                return done;
             }
             parameters.put("after", page.next().get());
         }
-    }
-
-    @Override
-    protected void show(Pruned answer, Terminal terminal) {
-        terminal.print("pruned " + answer.pruned() + (answer.pruned() == 1 ? " attempt" : " attempts")
-                + (answer.retained() == 0
-                        ? ""
-                        : "; " + answer.retained() + " more can be pruned after the retention time"));
     }
 }

@@ -11,6 +11,7 @@ import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.receipt.TrustedBlock;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,10 +85,21 @@ class ApprovalPruningTest {
     void onlyAttemptsThatWereNeverApprovedArePrunedAndTheirNumbersStayUsed() throws Exception {
         all.request("kept", all.ann, all.ben);
         all.request("waiting");
+        all.ci.output("request late --until 3s" + FILE);
         all.ci.output("request missed --until 3s" + FILE);
         assertThat(all.ci.run("gate missed" + FILE, "").out()).contains("LAPSED: its deadline passed");
         cluster.awaitBlocks(2);
 
+        try (UnreliableProxy proxy = new UnreliableProxy(cluster.node("alice").rpcUrl())) {
+            AtomicInteger sent = new AtomicInteger();
+            proxy.loseCalls(call -> call.contains("approvals.send") && sent.incrementAndGet() > 1);
+
+            CommandResult part = all.ci.run("approval prune --json --rpc " + proxy.url(), "");
+
+            assertThat(part.status()).isOne();
+            assertThat(part.err()).contains("has pruned 1 attempt so far");
+            assertThat(part.out()).containsIgnoringWhitespaces("\"pruned\":1", "\"more\":true");
+        }
         assertThat(all.ci.output("approval prune")).isEqualTo("pruned 1 attempt\n");
 
         assertThat(all.ci.output("approval list").lines())

@@ -10,6 +10,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Predicate;
 
 /** Forwards calls to a node, and closes the connection instead of forwarding certain calls or their answers. */
@@ -46,12 +47,13 @@ final class UnreliableProxy implements AutoCloseable {
             if (losesCall.test(call)) {
                 return;
             }
-            HttpRequest request = HttpRequest.newBuilder(node)
+            HttpRequest.Builder request = HttpRequest.newBuilder(node)
                     .header("Content-Type", "application/json")
-                    .header("Authorization", exchange.getRequestHeaders().getFirst("Authorization"))
-                    .POST(HttpRequest.BodyPublishers.ofString(call))
-                    .build();
-            HttpResponse<byte[]> answer = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
+                    .POST(HttpRequest.BodyPublishers.ofString(call));
+            exchange.getRequestHeaders()
+                    .getOrDefault("Authorization", List.of())
+                    .forEach(token -> request.header("Authorization", token));
+            HttpResponse<byte[]> answer = client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
             if (!losesAnswer.test(call)) {
                 exchange.getResponseHeaders().set("Content-Type", "application/json");
                 exchange.sendResponseHeaders(answer.statusCode(), answer.body().length);

@@ -2,6 +2,9 @@ package io.quorate.client;
 
 import io.quorate.api.http.HttpRoute;
 import io.quorate.api.http.ProxyException;
+import io.quorate.api.net.AddressRace;
+import io.quorate.api.net.ConnectAttempt;
+import io.quorate.api.net.HostResolver;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -10,6 +13,7 @@ import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
 import java.nio.channels.SelectionKey;
 import java.security.NoSuchAlgorithmException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,16 +40,19 @@ final class HttpDialer {
     private final RpcConnection.Node node;
     private final HttpRoute route;
     private final String through;
+    private final HostResolver resolver;
+    private final AddressRace race = new AddressRace();
     private Optional<CompletableFuture<Destination>> lookup = Optional.empty();
 
     /** What takes blocking calls to find out. */
-    private record Destination(HttpHost server, InetSocketAddress address, Optional<SSLContext> tls) {}
+    private record Destination(HttpHost server, List<InetSocketAddress> addresses, Optional<SSLContext> tls) {}
 
     /** @param through ends the message of a failure */
-    HttpDialer(RpcConnection.Node node, HttpRoute route, String through) {
+    HttpDialer(RpcConnection.Node node, HttpRoute route, String through, HostResolver resolver) {
         this.node = node;
         this.route = route;
         this.through = through;
+        this.resolver = resolver;
     }
 
     /**
@@ -64,6 +71,13 @@ final class HttpDialer {
         connection.close(CloseMode.IMMEDIATE);
     }
 
+    /** Makes later connections prefer the other addresses of the name to the one that this connection leads to. */
+    void avoid(IOSession connection) {
+        if (connection.getRemoteAddress() instanceof InetSocketAddress address) {
+            race.failed(address);
+        }
+    }
+
     /** Concurrent connections share a lookup, so that a name whose server is silent occupies only one thread. */
     private synchronized CompletableFuture<Destination> lookUp(ClientThreads threads) {
         if (lookup.isEmpty() || lookup.get().isDone()) {
@@ -74,11 +88,13 @@ final class HttpDialer {
 
     private Destination destination() {
         try {
-            InetSocketAddress address = route.resolve();
+            InetSocketAddress first = route.resolve();
             return new Destination(
                     new HttpHost(node.url().getHost(), route.port()),
-                    address,
+                    resolver.resolve(first.getHostString(), first.getPort()),
                     route.needsTls() ? Optional.of(tls()) : Optional.empty());
+        } catch (UnknownHostException e) {
+            throw new CompletionException(connectFailure(new UnknownHostException("unknown host name")));
         } catch (IOException | NoSuchAlgorithmException e) {
             throw new CompletionException(e);
         }
@@ -133,25 +149,25 @@ final class HttpDialer {
     private final class Dial {
         private final CompletableFuture<IOSession> opened = new CompletableFuture<>();
 
-        void connect(ConnectionInitiator reactor, Destination to) throws IOException {
+        void connect(ConnectionInitiator reactor, Destination to) {
             if (opened.isDone()) {
                 return;
             }
-            if (to.address().isUnresolved()) {
-                throw connectFailure(new UnknownHostException("unknown host name"));
-            }
-            CompletableFuture<IOSession> connected = new CompletableFuture<>();
+            CompletableFuture<AddressRace.Winner<IOSession>> connected = new CompletableFuture<>();
             after(
                     connected,
-                    connection -> prepare(connection, to),
+                    winner -> prepare(winner, to),
                     failure -> failure instanceof IOException io ? connectFailure(io) : failure);
-            Future<IOSession> connecting = reactor.connect(
-                    to.server(), to.address(), null, Timeout.DISABLED, null, new Completing<>(connected));
-            unlessOpened(() -> connecting.cancel(true));
+            race.connect(to.addresses(), attempt(reactor, to.server()), connected);
+            unlessOpened(() -> connected.cancel(false));
         }
 
-        private void prepare(IOSession connection, Destination to) throws IOException {
-            unlessOpened(() -> close(connection));
+        private void prepare(AddressRace.Winner<IOSession> winner, Destination to) throws IOException {
+            IOSession connection = winner.connection();
+            unlessOpened(() -> {
+                race.failed(winner.address());
+                close(connection);
+            });
             if (route.needsTunnel()) {
                 after(
                         new RoundTrip(connection, route.tunnelRequest(), new byte[0], 0, false).start(),
@@ -204,6 +220,17 @@ final class HttpDialer {
                 }
             });
         }
+    }
+
+    private static ConnectAttempt<IOSession> attempt(ConnectionInitiator reactor, HttpHost server) {
+        return (address, connected) -> {
+            Future<IOSession> connecting =
+                    reactor.connect(server, address, null, Timeout.DISABLED, null, new Completing<>(connected));
+            return () -> {
+                connecting.cancel(true);
+                var unused = connected.thenAccept(HttpDialer::close);
+            };
+        };
     }
 
     private static Throwable cause(Throwable failure) {

@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.api.http.HttpRoute;
+import io.quorate.api.net.HostResolver;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -63,11 +64,15 @@ final class HttpEndpoint {
      * @param environment has the variables that name a proxy
      */
     HttpEndpoint(RpcConnection.Node node, int maxBytes, Map<String, String> environment) {
+        this(node, maxBytes, environment, HostResolver.SYSTEM);
+    }
+
+    HttpEndpoint(RpcConnection.Node node, int maxBytes, Map<String, String> environment, HostResolver resolver) {
         this.url = node.url();
         this.route = new HttpRoute(url, environment);
         this.node = node;
         this.maxBytes = maxBytes;
-        this.dialer = new HttpDialer(node, route, through());
+        this.dialer = new HttpDialer(node, route, through(), resolver);
         ClientThreads.openEndpoint();
     }
 
@@ -152,6 +157,7 @@ final class HttpEndpoint {
         private final ClientThreads threads = ClientThreads.beginRequest();
         private final CompletableFuture<Response> outcome = new CompletableFuture<>();
         private Optional<RoundTrip> trip = Optional.empty();
+        private Optional<IOSession> used = Optional.empty();
         private boolean expired;
         private volatile Optional<IOSession> reusable = Optional.empty();
 
@@ -229,10 +235,13 @@ final class HttpEndpoint {
                 Optional<String> token = node.token().get();
                 token.ifPresent(bearer -> request.setHeader("Authorization", "Bearer " + bearer));
                 RoundTrip next = new RoundTrip(connection, request, json, maxBytes, reused);
-                if (!begin(next)) {
+                if (!begin(next, connection)) {
                     return;
                 }
                 var unused = next.start().whenComplete((response, failure) -> {
+                    if (failure != null && !reused && !outcome.isDone()) {
+                        dialer.avoid(connection);
+                    }
                     if (failure == null) {
                         reusable = next.isReusable() ? Optional.of(connection) : Optional.empty();
                         outcome.complete(
@@ -256,7 +265,8 @@ final class HttpEndpoint {
             }
         }
 
-        private synchronized boolean begin(RoundTrip next) {
+        private synchronized boolean begin(RoundTrip next, IOSession connection) {
+            used = Optional.of(connection);
             trip = Optional.of(next);
             return !expired && !outcome.isDone();
         }
@@ -270,6 +280,8 @@ final class HttpEndpoint {
             synchronized (this) {
                 expired = true;
                 unsent = trip.isEmpty() || trip.get().withdraw();
+                // The kernel accepts connections for a server that hangs, so its address would win every race.
+                used.ifPresent(dialer::avoid);
             }
             // What has cut this connection has probably cut the idle ones too, and each would cost a call its time.
             closeIdle();

@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.net.http.HttpTimeoutException;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -26,13 +27,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The test plays the server on a plain socket. */
 class HttpEndpointTest {
@@ -99,6 +104,66 @@ class HttpEndpointTest {
             answer(socket, OK);
             assertThat(third.get().status()).isEqualTo(200);
         }
+    }
+
+    private static InetAddress loopback(int last) throws UnknownHostException {
+        return InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) last});
+    }
+
+    private HttpEndpoint named(String url, Map<String, String> environment, InetAddress... addresses) {
+        return new HttpEndpoint(
+                new RpcConnection.Node(URI.create(url), Optional.empty()), 100, environment, host -> addresses);
+    }
+
+    /** Linux drops packets for 127.0.0.2, whose backlog is full, and nothing listens at 127.0.0.3. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNodeOrItsProxyIsReachedAtItsLastAddress(boolean proxied) throws Exception {
+        int port = server.getLocalPort();
+        HttpEndpoint named = named(
+                proxied ? "http://node.example.org" : "http://localhost:" + port,
+                proxied ? Map.of("http_proxy", "localhost:" + port) : Map.of(),
+                loopback(2),
+                loopback(3),
+                server.getInetAddress());
+        try (ServerSocket full = new ServerSocket(port, 1, loopback(2));
+                Socket first = new Socket(full.getInetAddress(), port);
+                Socket second = new Socket(full.getInetAddress(), port)) {
+            assertThat(List.of(first, second)).allMatch(Socket::isConnected);
+            Future<HttpEndpoint.Response> response = post(named);
+            try (Socket socket = server.accept()) {
+                answer(socket, OK);
+                assertThat(response.get().status()).isEqualTo(200);
+            }
+        } finally {
+            named.close();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Timeout(60)
+    void anAddressThatAcceptsAndThenIsSilentOrHangsUpDoesNotGetEveryCall(boolean hangsUp) throws Exception {
+        int port = server.getLocalPort();
+        FutureTask<Socket> accepted = new FutureTask<>(server::accept);
+        new Thread(accepted).start();
+        HttpEndpoint named = named("http://localhost:" + port, Map.of(), loopback(2), server.getInetAddress());
+        try (ServerSocket broken = new ServerSocket(port, 4_096, loopback(2))) {
+            FutureTask<Boolean> closing = new FutureTask<>(() -> {
+                while (hangsUp) {
+                    broken.accept().close();
+                }
+                return false;
+            });
+            new Thread(closing).start();
+            while (!accepted.isDone()) {
+                assertThatThrownBy(named.post(new byte[0], "", Duration.ofMillis(200), caller)::get)
+                        .hasCauseInstanceOf(IOException.class);
+            }
+        } finally {
+            named.close();
+        }
+        accepted.get().close();
     }
 
     @Test

@@ -244,7 +244,14 @@ class ArchitectureTest {
 
     @Test
     void theNetworkDependsOnlyOnProtocolCryptoTextsAndTheVersion() {
-        assertDependsOnlyOn(NETWORK, NETWORK, PROTOCOL, CRYPTO, "io.quorate.api.text..", "io.quorate.api.version..");
+        assertDependsOnlyOn(
+                NETWORK,
+                NETWORK,
+                PROTOCOL,
+                CRYPTO,
+                "io.quorate.api.net..",
+                "io.quorate.api.text..",
+                "io.quorate.api.version..");
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.quorate.api.net.HostResolver;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.limits.AcceptLimit;
 import io.quorate.network.limits.ReadThrottle;
@@ -34,6 +35,7 @@ import io.quorate.network.p2p.discovery.PeersMessage;
 import io.quorate.network.p2p.identity.Identity;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.NodeCertificate;
+import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.network.p2p.identity.Tls;
 import io.quorate.network.transport.Transport;
 import io.quorate.protocol.gossip.Reputation;
@@ -59,6 +61,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,6 +81,9 @@ final class Connector implements AutoCloseable {
     /** Time for a peer to connect again before the next connection is replaced. */
     private static final int RENEWAL_DELAY_MS = 2_000;
 
+    /** The most IP addresses of one name that a dial tries. */
+    private static final int MAX_ADDRESSES = 16;
+
     private static final int STOP_TIMEOUT_MS = 1_000;
 
     private final Environment environment;
@@ -96,6 +102,7 @@ final class Connector implements AutoCloseable {
     private final HandshakeScopes handshakeScopes;
     private final PeerBook book;
     private final Random random;
+    private final HostResolver resolver;
     private final Dialer dialer;
     private final Channel server;
     private Optional<MulticastDns> mdns = Optional.empty();
@@ -117,12 +124,14 @@ final class Connector implements AutoCloseable {
             Reputation reputation,
             PeerBook book,
             Random random,
+            HostResolver resolver,
             Environment.Penalties penalties)
             throws IOException {
         this.limits = limits;
         this.book = book;
         this.handshakeScopes = new HandshakeScopes(book, peerTable);
         this.random = random;
+        this.resolver = resolver;
         this.tls = Tls.forPeers(NodeCertificate.of(identity.nodeKey()));
         int slots = config.limits().handshakes();
         this.handshakes = limits.capacity(
@@ -358,7 +367,7 @@ final class Connector implements AutoCloseable {
             if (address.isName()) {
                 names.execute(() -> lookUp(peer, address, announced, callback));
             } else {
-                connect(peer, address, address.resolve(), announced, callback);
+                connect(peer, address, address.resolve(resolver), announced, callback);
             }
         } catch (UnknownHostException e) {
             unreachable(address, Transport.reason(e), announced, callback);
@@ -370,8 +379,8 @@ final class Connector implements AutoCloseable {
     /** Resolves a host name on its own thread, because this may take long. */
     private void lookUp(PeerId peer, Multiaddr address, boolean announced, Handshake.Callback callback) {
         try {
-            InetSocketAddress socket = address.resolve();
-            control.execute(() -> connect(peer, address, socket, announced, callback));
+            List<InetSocketAddress> sockets = address.resolve(resolver);
+            control.execute(() -> connect(peer, address, sockets, announced, callback));
         } catch (UnknownHostException e) {
             unreachable(address, "cannot resolve " + address.host(), announced, callback);
         } catch (RejectedExecutionException e) {
@@ -380,11 +389,15 @@ final class Connector implements AutoCloseable {
     }
 
     private void connect(
-            PeerId peer, Multiaddr address, InetSocketAddress socket, boolean announced, Handshake.Callback callback) {
+            PeerId peer,
+            Multiaddr address,
+            List<InetSocketAddress> sockets,
+            boolean announced,
+            Handshake.Callback callback) {
         if (closed) {
             return;
         }
-        new Bootstrap()
+        Bootstrap bootstrap = new Bootstrap()
                 .group(group)
                 .channel(Transport.BEST.connecting())
                 .option(ChannelOption.TCP_NODELAY, true)
@@ -398,21 +411,45 @@ final class Connector implements AutoCloseable {
                     protected void initChannel(Channel channel) {
                         channels.add(channel);
                     }
-                })
-                .connect(socket)
-                .addListener((ChannelFuture connected) -> {
-                    if (connected.isSuccess()) {
-                        FrameDecoder decoder = new FrameDecoder(environment.codec());
-                        initPipeline(
-                                connected.channel(),
-                                tls.client(),
-                                decoder,
-                                Handshake.outgoing(environment, decoder, address.toString(), peer, callback),
-                                handshakeScopes.dialled(peer, socket));
-                    } else {
-                        unreachable(address, Transport.reason(connected.cause()), announced, callback);
-                    }
                 });
+        PeerSearch.Steps steps = new PeerSearch.Steps() {
+            @Override
+            public void shakeHands(Channel channel, InetSocketAddress socket, Consumer<FailedConnection> unidentified) {
+                if (!channel.isActive()) {
+                    unidentified.accept(FailedConnection.of(
+                            address.toString(), false, "the connection was closed during the handshake"));
+                    return;
+                }
+                FrameDecoder decoder = new FrameDecoder(environment.codec());
+                initPipeline(
+                        channel,
+                        tls.client(),
+                        decoder,
+                        Handshake.outgoing(environment, decoder, address.toString(), peer, callback, unidentified),
+                        handshakeScopes.dialled(peer, socket));
+            }
+
+            @Override
+            public void unreachable(String reason) {
+                Connector.this.unreachable(address, reason, announced, callback);
+            }
+
+            @Override
+            public void notFound(FailedConnection failure) {
+                environment.listener().refused(failure);
+                callback.ended(Handshake.Outcome.FAILED);
+            }
+        };
+        new PeerSearch(bootstrap, sockets, sockets.size() > 1 && isKnown(peer) ? MAX_ADDRESSES : 1, random, steps)
+                .next();
+    }
+
+    /** Anybody can announce a name with many addresses, and must not multiply this node's connections by that. */
+    private boolean isKnown(PeerId peer) {
+        PeerTable table = environment.peerTable();
+        return table.isNamed(peer)
+                || book.validators().contains(peer)
+                || table.policy().roster().nodeKeys().containsKey(PeerIds.publicKey(peer));
     }
 
     private void unreachable(Multiaddr address, String reason, boolean announced, Handshake.Callback callback) {

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     private final String address;
     private final Optional<PeerId> expected;
     private final Callback callback;
+    private final Consumer<FailedConnection> unidentified;
     private @Nullable PeerId remote;
     private @Nullable Hello hello;
     private Optional<PublicKey> provenKey = Optional.empty();
@@ -79,23 +81,38 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             FrameDecoder decoder,
             String address,
             Optional<PeerId> expected,
-            Callback callback) {
+            Callback callback,
+            Consumer<FailedConnection> unidentified) {
         this.environment = environment;
         this.decoder = decoder;
         this.address = address;
         this.expected = expected;
         this.callback = callback;
+        this.unidentified = unidentified;
     }
 
-    /** Creates the handshake with a peer that this node dialled. */
+    /**
+     * Creates the handshake with a peer that this node dialled.
+     *
+     * @param unidentified is told in place of the listener and the callback, if the handshake fails before the other
+     *     side has proved that it is the expected peer
+     */
     static Handshake outgoing(
-            Environment environment, FrameDecoder decoder, String address, PeerId expected, Callback callback) {
-        return new Handshake(environment, decoder, address, Optional.of(expected), callback);
+            Environment environment,
+            FrameDecoder decoder,
+            String address,
+            PeerId expected,
+            Callback callback,
+            Consumer<FailedConnection> unidentified) {
+        return new Handshake(environment, decoder, address, Optional.of(expected), callback, unidentified);
     }
 
     /** Creates the handshake with a peer that dialled this node. */
     static Handshake incoming(Environment environment, FrameDecoder decoder, String address, Callback callback) {
-        return new Handshake(environment, decoder, address, Optional.empty(), callback);
+        return new Handshake(environment, decoder, address, Optional.empty(), callback, failure -> {
+            environment.listener().refused(failure);
+            callback.ended(Outcome.FAILED);
+        });
     }
 
     private boolean inbound() {
@@ -327,9 +344,13 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
 
     private void fail(ChannelHandlerContext ctx, Kind kind, String reason) {
         if (!ended) {
-            environment
-                    .listener()
-                    .refused(new FailedConnection(address, inbound(), kind, PrintableText.ascii(reason, 300)));
+            FailedConnection failure = new FailedConnection(address, inbound(), kind, PrintableText.ascii(reason, 300));
+            if (remote == null) {
+                ended = true;
+                unidentified.accept(failure);
+            } else {
+                environment.listener().refused(failure);
+            }
         }
         end(ctx, Outcome.FAILED);
     }

@@ -1,5 +1,6 @@
 package io.quorate.network.p2p;
 
+import io.quorate.api.net.HostResolver;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.p2p.admission.AdmissionPolicy;
 import io.quorate.network.p2p.admission.Principal;
@@ -73,6 +74,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
     private final NetworkConfig config;
     private final MessageCodec codec;
     private final LimitTree limits;
+    private final HostResolver resolver;
     private final SendScheduler<WireEncoding.Encoded> sending;
     private final SecureRandom random = new SecureRandom();
     private final PeerBook book;
@@ -88,6 +90,11 @@ public final class PeerNetwork implements Network, AutoCloseable {
      * @param limits counts what peers make this node hold and spend
      */
     public PeerNetwork(Identity identity, NetworkConfig config, MessageCodec codec, LimitTree limits) {
+        this(identity, config, codec, limits, HostResolver.SYSTEM);
+    }
+
+    PeerNetwork(Identity identity, NetworkConfig config, MessageCodec codec, LimitTree limits, HostResolver resolver) {
+        this.resolver = resolver;
         this.limits = limits;
         this.identity = identity;
         this.config = config;
@@ -118,6 +125,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
                 reputation,
                 book,
                 random,
+                resolver,
                 this::penalize);
         connector = started;
         files = config.directory().map(directory -> PeerFiles.open(directory, book, reputation));

@@ -1,7 +1,11 @@
 package io.quorate.network.transport;
 
+import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
@@ -15,6 +19,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.channel.unix.RawUnixChannelOption;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.quorate.api.net.ConnectAttempt;
 import java.io.IOException;
 import java.net.NoRouteToHostException;
 import java.nio.ByteOrder;
@@ -56,9 +61,34 @@ public record Transport(
             ? new Transport(EpollIoHandler::newFactory, EpollServerSocketChannel.class, EpollSocketChannel.class)
             : NIO;
 
+    /** Netty connects no channel without a handler. This one leaves the pipeline empty. */
+    public static final ChannelHandler NO_HANDLER = new ChannelInitializer<>() {
+        @Override
+        protected void initChannel(Channel channel) {}
+    };
+
     /** Creates event loops on daemon threads with this name prefix. */
     public MultiThreadIoEventLoopGroup eventLoops(int threads, String name) {
         return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(name, true), events.get());
+    }
+
+    /** Connects channels in a race. Add the handlers of a protocol only to the winner. */
+    public static ConnectAttempt<Channel> attempt(Bootstrap bootstrap) {
+        return (address, connected) -> {
+            ChannelFuture connecting = bootstrap.connect(address).addListener((ChannelFuture done) -> {
+                if (done.isSuccess()) {
+                    connected.complete(done.channel());
+                } else {
+                    connected.completeExceptionally(done.cause());
+                }
+            });
+            return () -> {
+                // Netty has closed a channel that failed, and one that it could not even create cannot be closed.
+                if (connecting.cause() == null) {
+                    var unused = connecting.channel().close();
+                }
+            };
+        };
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.quorate.network.p2p;
 
+import io.quorate.api.net.HostResolver;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
@@ -56,7 +57,11 @@ public final class TestPeer implements AutoCloseable {
     private final List<FaultReport> faults = new CopyOnWriteArrayList<>();
 
     private TestPeer(Identity identity, NetworkConfig config, MessageCodec codec) throws IOException {
-        network = new PeerNetwork(identity, config, codec, new LimitTree(Clocks.system()));
+        this(identity, config, codec, HostResolver.SYSTEM);
+    }
+
+    TestPeer(Identity identity, NetworkConfig config, MessageCodec codec, HostResolver resolver) throws IOException {
+        network = new PeerNetwork(identity, config, codec, new LimitTree(Clocks.system()), resolver);
         network.start(new Recorder());
     }
 

@@ -1,11 +1,11 @@
 package io.quorate.node.signer;
 
 import io.netty.bootstrap.Bootstrap;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.socket.SocketChannel;
+import io.quorate.api.net.AddressRace;
+import io.quorate.api.net.HostResolver;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
@@ -30,7 +30,10 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -51,6 +54,8 @@ public final class SignerClient implements AutoCloseable {
     private static final long STANDING_LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Multiaddr address;
+    private final HostResolver resolver;
+    private final AddressRace race = new AddressRace();
     private final NodeKey own;
     private final ChainId chain;
     private final SignatureScheme scheme;
@@ -73,12 +78,14 @@ public final class SignerClient implements AutoCloseable {
 
     private SignerClient(
             Multiaddr address,
+            HostResolver resolver,
             NodeKey own,
             ChainId chain,
             SignatureScheme scheme,
             ConsensusKeyring keyring,
             Predicate<Input> inbox) {
         this.address = address;
+        this.resolver = resolver;
         this.own = own;
         this.chain = chain;
         this.scheme = scheme;
@@ -99,7 +106,18 @@ public final class SignerClient implements AutoCloseable {
             SignatureScheme scheme,
             ConsensusKeyring keyring,
             Predicate<Input> inbox) {
-        SignerClient client = new SignerClient(address, own, chain, scheme, keyring, inbox);
+        return start(address, HostResolver.SYSTEM, own, chain, scheme, keyring, inbox);
+    }
+
+    static SignerClient start(
+            Multiaddr address,
+            HostResolver resolver,
+            NodeKey own,
+            ChainId chain,
+            SignatureScheme scheme,
+            ConsensusKeyring keyring,
+            Predicate<Input> inbox) {
+        SignerClient client = new SignerClient(address, resolver, own, chain, scheme, keyring, inbox);
         keyring.useSigner(
                 request -> client.loop.execute(() -> client.session.ifPresent(open -> open.request(request))));
         var unused = client.loop.scheduleWithFixedDelay(
@@ -139,40 +157,52 @@ public final class SignerClient implements AutoCloseable {
                 .group(loop)
                 .channel(Transport.BEST.connecting())
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-                .handler(new ChannelInitializer<SocketChannel>() {
-                    @Override
-                    protected void initChannel(SocketChannel channel) {
-                        SignerSession fresh = new SignerSession(channel, SignerClient.this);
-                        session = Optional.of(fresh);
-                        Tls.addTo(channel.pipeline(), tls.client());
-                        channel.pipeline().addLast(fresh);
-                    }
-                });
+                .handler(Transport.NO_HANDLER);
         try {
             while (!closed) {
-                connectOnce(bootstrap);
+                connectOnce(bootstrap, tls);
                 TimeUnit.MILLISECONDS.sleep(REDIAL_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } catch (RejectedExecutionException e) {
+            LOG.debug("connected to the signer after the node had stopped");
         }
     }
 
     /** Returns when the connection has failed or ended. */
-    private void connectOnce(Bootstrap bootstrap) throws InterruptedException {
+    private void connectOnce(Bootstrap bootstrap, Tls tls) throws InterruptedException {
         try {
-            InetSocketAddress resolved = address.resolve();
-            ChannelFuture connected = bootstrap.connect(resolved).await();
-            if (connected.isSuccess()) {
-                connected.channel().closeFuture().await();
-            } else {
+            List<InetSocketAddress> sockets = address.resolve(resolver);
+            try {
+                serve(race.connect(sockets, Transport.attempt(bootstrap)).get(), tls);
+            } catch (ExecutionException e) {
                 // Every reader of the findings sees this text, so the address that Netty appends is removed.
                 report(
                         NodeSigning.SIGNER_ABSENT,
-                        Transport.reason(connected.cause()).replace(": " + resolved, ""));
+                        Transport.reason(Objects.requireNonNull(e.getCause())).replace(": " + sockets.get(0), ""));
             }
         } catch (UnknownHostException e) {
             report(NodeSigning.SIGNER_ABSENT, "cannot resolve its host name");
+        }
+    }
+
+    private void serve(AddressRace.Winner<Channel> winner, Tls tls) throws InterruptedException {
+        Channel channel = winner.connection();
+        SignerSession fresh = new SignerSession(channel, this);
+        loop.submit(() -> {
+                    if (channel.isActive()) {
+                        session = Optional.of(fresh);
+                        Tls.addTo(channel.pipeline(), tls.client());
+                        channel.pipeline().addLast(fresh);
+                    } else {
+                        report(NodeSigning.SIGNER_ABSENT, "the connection was closed");
+                    }
+                })
+                .await();
+        channel.closeFuture().await();
+        if (!fresh.hasFoundSigner()) {
+            race.failed(winner.address());
         }
     }
 

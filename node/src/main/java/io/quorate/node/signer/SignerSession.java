@@ -36,6 +36,7 @@ final class SignerSession extends SignerChannel {
     @SuppressWarnings("HashKeys") // these are this node's own calls
     private final Map<SignerCall, Long> calls = new LinkedHashMap<>();
 
+    private volatile boolean foundSigner;
     private boolean open;
     private boolean ended;
     private long reportedNanos = System.nanoTime();
@@ -48,11 +49,17 @@ final class SignerSession extends SignerChannel {
     @Override
     int authenticated(PeerId peer) {
         if (client.isSigner(peer)) {
+            foundSigner = true;
             call(new SignerCall.Open(client.chain(), client.standing()));
         } else {
             end(NodeSigning.SIGNER_ABSENT, "the peer id at that address is " + peer + ", not the one in --signer");
         }
         return SignerCodec.MAX_REPLY_BYTES;
+    }
+
+    /** Whether the other side has proved the signer's peer id. Any thread. */
+    boolean hasFoundSigner() {
+        return foundSigner;
     }
 
     void request(SigningRequest request) {

@@ -12,6 +12,7 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.network.LogCapture;
+import io.quorate.network.Loopbacks;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.NodeCertificate;
 import io.quorate.network.p2p.identity.NodeKey;
@@ -162,6 +163,33 @@ class SignerServerTest {
                 .containsExactly(signed.signature());
         keyring.request(vote(NULLIFY));
         assertThat(inputs.take()).isEqualTo(signed);
+    }
+
+    @Test
+    void theSignerIsFoundBehindASilentAddressAndAnotherSigner(@TempDir Path elsewhere) throws Exception {
+        start();
+        SignerHome other = new SignerHome(elsewhere);
+        other.generate("first", CHAIN, scheme);
+        InetAddress third = Loopbacks.address(3);
+        try (Loopbacks loopbacks = new Loopbacks();
+                SignerServer wrong = SignerServer.start(
+                        other,
+                        CHAIN,
+                        Set.of(NODE.peerId()),
+                        new InetSocketAddress(third, server.port()),
+                        new InetSocketAddress(third, 0))) {
+            loopbacks.dropPackets(2, server.port());
+            clients.add(SignerClient.start(
+                    Multiaddr.parse("/dns4/signer.example/tcp/" + wrong.port()).withPeer(home.peerId()),
+                    Loopbacks.resolving(2, 3, 1),
+                    NODE,
+                    CHAIN,
+                    scheme,
+                    keyring,
+                    inputs::offer));
+
+            assertThat(((Input.SignerOpened) inputs.take()).keys().get(0).key()).isEqualTo(home.publicKey("first"));
+        }
     }
 
     @Test

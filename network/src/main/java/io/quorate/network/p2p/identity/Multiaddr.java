@@ -1,11 +1,13 @@
 package io.quorate.network.p2p.identity;
 
 import io.netty.util.NetUtil;
+import io.quorate.api.net.HostResolver;
 import io.quorate.api.text.PrintableText;
 import io.quorate.protocol.types.PeerId;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -31,9 +33,9 @@ public record Multiaddr(Protocol protocol, String host, int port, Optional<PeerI
         IP4,
         /** An IPv6 address. */
         IP6,
-        /** A name that resolves to an IPv4 address. */
+        /** A name that resolves to IPv4 addresses. */
         DNS4,
-        /** A name that resolves to an IPv6 address. */
+        /** A name that resolves to IPv6 addresses. */
         DNS6;
 
         private String word() {
@@ -156,22 +158,23 @@ public record Multiaddr(Protocol protocol, String host, int port, Optional<PeerI
     }
 
     /**
-     * The socket address. Looks names up, so it may block: never call it on an event loop.
+     * The socket addresses, at least one. Looks names up, so it may block: never call it on an event loop.
      *
      * @throws UnknownHostException if a name has no address of the right family
      */
-    public InetSocketAddress resolve() throws UnknownHostException {
+    public List<InetSocketAddress> resolve(HostResolver resolver) throws UnknownHostException {
         Optional<InetAddress> digits = ipAddress();
         if (digits.isPresent()) {
-            return new InetSocketAddress(digits.get(), port);
+            return List.of(new InetSocketAddress(digits.get(), port));
         }
         int wanted = protocol == Protocol.DNS4 ? 4 : 16;
-        for (InetAddress address : InetAddress.getAllByName(host)) {
-            if (address.getAddress().length == wanted) {
-                return new InetSocketAddress(address, port);
-            }
+        List<InetSocketAddress> sockets = resolver.resolve(host, port).stream()
+                .filter(socket -> socket.getAddress().getAddress().length == wanted)
+                .toList();
+        if (sockets.isEmpty()) {
+            throw new UnknownHostException(host + " has no " + (wanted == 4 ? "IPv4" : "IPv6") + " address");
         }
-        throw new UnknownHostException(host + " has no " + (wanted == 4 ? "IPv4" : "IPv6") + " address");
+        return sockets;
     }
 
     @Override

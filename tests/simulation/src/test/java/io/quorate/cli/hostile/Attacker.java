@@ -2,6 +2,7 @@ package io.quorate.cli.hostile;
 
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
+import io.quorate.api.net.HostResolver;
 import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.module.Operation;
 import io.quorate.client.QuorateClient;
@@ -152,7 +153,7 @@ final class Attacker implements AutoCloseable {
         NodeKey key = identity.nodeKey();
         SslContext context = tls.computeIfAbsent(
                 key.peerId(), id -> Tls.forPeers(NodeCertificate.of(key)).client());
-        return new Link(loops, context, node.resolve(), overheard);
+        return new Link(loops, context, node.resolve(HostResolver.SYSTEM).get(0), overheard);
     }
 
     Hello hello(Identity identity) {

@@ -1,17 +1,19 @@
 package io.quorate.apps.abci.process;
 
+import io.quorate.api.net.AddressRace;
+import io.quorate.api.net.ConnectAttempt;
+import io.quorate.api.net.HostResolver;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -66,7 +68,7 @@ public record ApplicationAddress(String text, SocketAddress socket) {
      * block. Deletes the socket file of an application that was killed.
      */
     void requireFree() {
-        if (isServed()) {
+        if (isServed(HostResolver.SYSTEM)) {
             throw OperatorException.failure("another process listens at --app " + text
                     + ": end it, choose another address, or leave out --run");
         }
@@ -81,15 +83,21 @@ public record ApplicationAddress(String text, SocketAddress socket) {
         return ((int) Files.getAttribute(file, "unix:mode") & 0xf000) == 0xc000; // S_ISSOCK
     }
 
-    private boolean isServed() {
-        try (Socket probe = new Socket(Proxy.NO_PROXY)) {
+    boolean isServed(HostResolver resolver) {
+        try {
             if (socket instanceof InetSocketAddress tcp) {
-                probe.connect(new InetSocketAddress(tcp.getHostString(), tcp.getPort()), PROBE_MILLIS);
+                new AddressRace()
+                        .connect(
+                                resolver.resolve(tcp.getHostString(), tcp.getPort()),
+                                ConnectAttempt.ofSocket(PROBE_MILLIS))
+                        .join()
+                        .connection()
+                        .close();
             } else {
                 SocketChannel.open(socket).close();
             }
             return true;
-        } catch (IOException e) {
+        } catch (IOException | CompletionException e) {
             return false;
         }
     }

@@ -3,6 +3,7 @@ package io.quorate.apps.abci.runtime;
 import com.google.protobuf.ByteString;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.quorate.api.net.HostResolver;
 import io.quorate.apps.abci.core.AbciConnection;
 import io.quorate.apps.abci.core.Adapter;
 import io.quorate.apps.abci.core.AdapterEffects;
@@ -220,7 +221,7 @@ public final class AdapterRuntime implements AdapterService, AutoCloseable {
 
     /** The surroundings of one session. Its callbacks are discarded once the application is lost. */
     private final class Link implements AdapterEffects, Executor {
-        private final AbciSockets application = new AbciSockets(sockets.next());
+        private final AbciSockets application = new AbciSockets(sockets.next(), HostResolver.SYSTEM);
         private final AttestedLog log =
                 new NodeLog(peers.node(), peers.log(), thread, this, text -> step(() -> nodeError(text)));
         private final Deque<CompletableFuture<AbciResponse>> queries = new ArrayDeque<>();

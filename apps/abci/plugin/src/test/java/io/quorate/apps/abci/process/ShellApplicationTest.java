@@ -3,6 +3,8 @@ package io.quorate.apps.abci.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.network.Loopbacks;
+import java.net.ServerSocket;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
@@ -129,6 +131,16 @@ class ShellApplicationTest {
         Files.createFile(socket);
         address().requireFree();
         assertThat(socket).exists();
+    }
+
+    @Test
+    void aProcessAtAnyAddressOfTheNameIsNoticed() throws Exception {
+        try (ServerSocket other = new ServerSocket(0, 8, Loopbacks.address(1))) {
+            ApplicationAddress name = ApplicationAddress.parse("tcp://app.example:" + other.getLocalPort());
+
+            assertThat(name.isServed(Loopbacks.resolving(2, 1))).isTrue();
+            assertThat(name.isServed(Loopbacks.resolving(2, 3))).isFalse();
+        }
     }
 
     private ApplicationAddress address() {

@@ -2,6 +2,7 @@ package quorate
 
 import (
 	"crypto/tls"
+	"net"
 	"net/http"
 	"net/url"
 	"time"
@@ -19,6 +20,7 @@ func newConnections(proxy *url.URL, config *tls.Config) *http.Client {
 		Transport: &http.Transport{
 			Protocols:              &protocols,
 			Proxy:                  http.ProxyURL(proxy),
+			DialContext:            resolver(net.DefaultResolver.LookupHost).dial,
 			TLSClientConfig:        config,
 			TLSHandshakeTimeout:    5 * time.Minute, // a handshake outlives the call that began it
 			MaxIdleConnsPerHost:    16,

@@ -5,6 +5,8 @@ import weakref
 
 import httpx
 
+from quorate._race import race_addresses
+
 _LIMITS = httpx.Limits(max_connections=None, max_keepalive_connections=20)
 
 
@@ -27,6 +29,6 @@ class Connections:
 
     def renew(self) -> None:
         """Gives later requests new connections, and lets the running ones finish on theirs."""
-        self.pool = _Pool(
-            httpx.Client(verify=self._tls, proxy=self._proxy, trust_env=False, follow_redirects=False, limits=_LIMITS)
-        )
+        transport = httpx.HTTPTransport(verify=self._tls, proxy=self._proxy, trust_env=False, limits=_LIMITS)
+        race_addresses(transport)
+        self.pool = _Pool(httpx.Client(transport=transport, trust_env=False, follow_redirects=False))

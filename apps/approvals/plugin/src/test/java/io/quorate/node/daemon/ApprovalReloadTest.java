@@ -67,6 +67,17 @@ class ApprovalReloadTest {
                 awaitBlock(cluster, restarted);
                 assertThat(nextMessage(restarted, releases, "v3", chat)).contains("v3", "new.example");
 
+                chat.answerWith(410);
+                String refused = nextMessage(restarted, releases, "v4", chat);
+                cluster.await(
+                        "the finding", () -> restarted.node().scrape().contains("webhook_failing{receiver=\"new\"} 1"));
+                chat.answerWith(200);
+                TestReceiver.file(directory, chat.section("new", "slack"));
+                reload(restarted, config(cluster, "acme/releases", file, "https://new.example"));
+                assertThat(chat.next().body())
+                        .as("a reload that changes nothing enables it")
+                        .isEqualTo(refused);
+
                 reload(restarted, cluster.config("acme", Map.of()));
                 cluster.await("no webhook", () -> !restarted.node().scrape().contains("receiver="));
             }

@@ -99,7 +99,7 @@ public final class ApprovalAnswers {
 
     /** What approvals add to the result of {@code consensus.health}. */
     public record WebhookHealth(
-            @Doc("the webhooks to which the last attempt to deliver a notification has failed")
+            @Doc("the webhooks that are disabled, have failed the last attempt, or reject a queued notification")
             List<FailingWebhook> failingWebhooks) {}
 
     public record FailingWebhook(

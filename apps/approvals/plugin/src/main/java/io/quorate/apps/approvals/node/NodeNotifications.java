@@ -33,10 +33,13 @@ final class NodeNotifications implements AutoCloseable {
         return new NotificationSource(node, node.keys().operator().publicKey(), settings.pinned());
     }
 
+    /** Each reload makes a new instance of the settings, and enables the disabled receivers even if it changes nothing. */
+    @SuppressWarnings("ReferenceEquality") // see above
     synchronized void apply(ApprovalSettings settings) {
-        if (closed || settings.equals(applied)) {
+        if (closed || settings == applied) {
             return;
         }
+        Optional<Notifier> running = notifier;
         if (!settings.pinned().equals(applied.pinned())) {
             source = sourceOf(node, settings);
             notifier.ifPresent(Notifier::skipHistory);
@@ -47,6 +50,7 @@ final class NodeNotifications implements AutoCloseable {
             meters.forEach(registry::remove);
             meters = new WebhookReports(this::statuses).showIn(registry);
         }
+        running.ifPresent(Notifier::retryAll);
         applied = settings;
     }
 

@@ -40,7 +40,8 @@ record WebhookReports(Supplier<List<ReceiverStatus>> receivers) {
                 .register(registry);
         Meter failing = Gauge.builder(
                         "webhook.failing", () -> receiver.get().failing().isPresent() ? 1 : 0)
-                .description("1 if the last attempt to deliver a notification to a webhook has failed, else 0")
+                .description(
+                        "1 while a webhook is disabled, has failed the last attempt, or rejects a queued notification, else 0")
                 .tag("receiver", name)
                 .register(registry);
         Meter delivered = FunctionCounter.builder("webhook.delivered", receiver, status ->
@@ -68,8 +69,11 @@ record WebhookReports(Supplier<List<ReceiverStatus>> receivers) {
                 FINDING,
                 receiver.name() + " has been failing for " + failing.duration().toSeconds() + " s, with "
                         + receiver.queued() + " undelivered: " + failing.reason(),
-                "check webhook " + receiver.name()
-                        + " with quorate webhook test, and send this node SIGHUP if you change the webhooks file");
+                failing.disabled()
+                        ? "remove webhook " + receiver.name()
+                                + " from the webhooks file or correct its URL, and send this node SIGHUP, which also enables an unchanged receiver"
+                        : "check webhook " + receiver.name()
+                                + " with quorate webhook test, and send this node SIGHUP if you change the webhooks file");
     }
 
     WebhookHealth health() {

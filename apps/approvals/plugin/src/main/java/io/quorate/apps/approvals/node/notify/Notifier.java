@@ -1,5 +1,6 @@
 package io.quorate.apps.approvals.node.notify;
 
+import io.quorate.api.text.PrintableText;
 import io.quorate.node.errors.FileErrors;
 import java.io.IOException;
 import java.net.URI;
@@ -20,9 +21,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class Notifier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.webhooks");
+    private static final int MAX_ORIGIN = 128;
 
     private final WebhookClient client = new WebhookClient();
     private final NotificationFile file;
+    private final DisabledReceivers disabled;
     private final Announcer announcer;
 
     private volatile List<Courier> couriers = List.of();
@@ -32,7 +35,8 @@ public final class Notifier implements AutoCloseable {
     private boolean saveFails;
     private boolean closed;
 
-    private Notifier(URI dashboard, NotificationFile file, NotificationFile.Content saved) {
+    private Notifier(URI dashboard, NotificationFile file, NotificationFile.Content saved, DisabledReceivers disabled) {
+        this.disabled = disabled;
         this.dashboard = dashboard;
         this.file = file;
         this.saved = saved;
@@ -43,7 +47,7 @@ public final class Notifier implements AutoCloseable {
     /** Begins to deliver what an earlier run has left in the base path, which the caller must have locked. */
     public static Notifier start(List<Receiver> receivers, URI dashboard, Path basePath) {
         NotificationFile file = new NotificationFile(basePath);
-        Notifier notifier = new Notifier(dashboard, file, load(file));
+        Notifier notifier = new Notifier(dashboard, file, load(file), new DisabledReceivers(basePath));
         notifier.sendTo(receivers, dashboard);
         return notifier;
     }
@@ -53,8 +57,14 @@ public final class Notifier implements AutoCloseable {
         this.dashboard = dashboard;
         List<Courier> before = couriers;
         couriers = receivers.stream().map(this::courierOf).toList();
+        saved.queues().forEach((name, entries) -> {
+            if (receivers.stream().map(Notifier::queueName).noneMatch(name::equals)) {
+                entries.forEach(entry -> logDrop(name, entry, "the webhooks file no longer has that name and format"));
+            }
+        });
+        save();
         before.stream().filter(courier -> !couriers.contains(courier)).forEach(courier -> courier.thread.interrupt());
-        couriers.stream().filter(courier -> !before.contains(courier)).forEach(courier -> courier.thread.start());
+        couriers.stream().filter(courier -> !before.contains(courier)).forEach(Courier::start);
         LOG.info("sending notifications to the webhooks {}", receivers);
     }
 
@@ -65,9 +75,25 @@ public final class Notifier implements AutoCloseable {
                 return courier.receiver.equals(receiver) ? courier : new Courier(receiver, courier.queue);
             }
         }
-        DeliveryQueue queue = new DeliveryQueue();
+        DeliveryQueue queue = new DeliveryQueue((entry, reason) -> logDrop(receiver.name(), entry, reason));
         saved.queues().getOrDefault(queueName(receiver), List.of()).forEach(queue::add);
         return new Courier(receiver, queue);
+    }
+
+    private static void logDrop(String receiver, DeliveryQueue.Entry entry, String reason) {
+        LOG.warn(
+                "dropped the message {} of {} for webhook {}: {}",
+                entry.id(),
+                PrintableText.ascii(entry.origin(), MAX_ORIGIN),
+                receiver,
+                reason);
+    }
+
+    /** Enables the receivers that have answered 410, and tries the rejected messages again. */
+    public synchronized void retryAll() {
+        disabled.clear();
+        couriers.forEach(Courier::retryAll);
+        notifyAll();
     }
 
     /** The bodies in a queue are of no use once the receiver has another format. */
@@ -162,6 +188,30 @@ public final class Notifier implements AutoCloseable {
             thread.setDaemon(true);
         }
 
+        void start() {
+            retryAll();
+            if (disabled.contains(receiver)) {
+                synchronized (queue) {
+                    queue.disable(System.currentTimeMillis());
+                }
+                logDisabled();
+            }
+            thread.start();
+        }
+
+        void retryAll() {
+            synchronized (queue) {
+                queue.retryAll();
+            }
+        }
+
+        private void logDisabled() {
+            LOG.warn(
+                    "webhook {} has answered with HTTP status 410, and is disabled: remove it or correct its URL, and"
+                            + " send this node SIGHUP",
+                    receiver);
+        }
+
         void add(DeliveryQueue.Entry entry) {
             synchronized (queue) {
                 queue.add(entry);
@@ -193,43 +243,54 @@ public final class Notifier implements AutoCloseable {
         /** The notifier's lock keeps a message from being sent before it is in the file. */
         private DeliveryQueue.Entry awaitEntry() throws InterruptedException {
             synchronized (Notifier.this) {
-                Optional<DeliveryQueue.Entry> entry = next();
-                while (entry.isEmpty()) {
-                    Notifier.this.wait();
-                    entry = next();
+                while (true) {
+                    Optional<Duration> untilRound;
+                    synchronized (queue) {
+                        long now = System.currentTimeMillis();
+                        Optional<DeliveryQueue.Entry> entry = queue.next(now);
+                        if (entry.isPresent()) {
+                            return entry.get();
+                        }
+                        untilRound = queue.untilRound(now);
+                    }
+                    save(); // or a restart would drop the expired messages once more
+                    Notifier.this.wait(
+                            untilRound.map(left -> left.toMillis() + 1).orElse(0L));
                 }
-                return entry.get();
-            }
-        }
-
-        private Optional<DeliveryQueue.Entry> next() {
-            synchronized (queue) {
-                return queue.next(System.currentTimeMillis());
             }
         }
 
         /** Returns the pause before the next attempt. */
         private Duration attempt(DeliveryQueue.Entry entry) throws InterruptedException {
             boolean wasFailing = status().failing().isPresent();
-            Optional<String> failure = client.post(receiver, entry.id(), entry.body());
-            if (failure.isPresent()) {
-                if (!wasFailing) {
-                    LOG.warn("cannot deliver to webhook {}, and will try again: {}", receiver, failure.get());
-                }
-                synchronized (queue) {
-                    return queue.failed(entry, failure.get(), System.currentTimeMillis());
-                }
-            }
-            if (wasFailing) {
-                LOG.info("webhook {} accepts messages again", receiver);
-            }
+            Optional<DeliveryFailure> failure = client.post(receiver, entry.id(), entry.body());
             synchronized (Notifier.this) {
+                if (failure.isPresent()) {
+                    // The queue may belong to a courier with a corrected URL by now.
+                    return thread.isInterrupted() ? Duration.ZERO : failed(entry, failure.get(), wasFailing);
+                }
+                Duration pause;
                 synchronized (queue) {
-                    queue.delivered(entry);
+                    pause = queue.delivered(entry);
                 }
                 save();
+                if (wasFailing && status().failing().isEmpty()) {
+                    LOG.info("webhook {} accepts messages again", receiver);
+                }
+                return pause;
             }
-            return Duration.ZERO;
+        }
+
+        private Duration failed(DeliveryQueue.Entry entry, DeliveryFailure failure, boolean wasFailing) {
+            if (failure.kind() == DeliveryFailure.Kind.GONE) {
+                disabled.add(receiver);
+                logDisabled();
+            } else if (!wasFailing) {
+                LOG.warn("cannot deliver to webhook {}, and will try again: {}", receiver, failure.reason());
+            }
+            synchronized (queue) {
+                return queue.failed(entry, failure, System.currentTimeMillis());
+            }
         }
     }
 }

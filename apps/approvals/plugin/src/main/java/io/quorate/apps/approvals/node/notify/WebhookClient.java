@@ -2,9 +2,12 @@ package io.quorate.apps.approvals.node.notify;
 
 import io.quorate.api.http.HttpRoute;
 import io.quorate.api.http.ProxyException;
+import io.quorate.api.net.AddressRace;
+import io.quorate.api.net.ConnectAttempt;
+import io.quorate.api.net.HostResolver;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.Proxy;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
@@ -16,6 +19,7 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -25,10 +29,13 @@ import javax.crypto.SecretKey;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpResponse;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
 import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
+import org.apache.hc.core5.io.Closer;
 
 /**
  * Makes one attempt to deliver a message. It follows no redirect, and reads no body of a response. Thread-safe.
@@ -38,13 +45,16 @@ public final class WebhookClient {
 
     private final Duration timeout;
     private final Map<String, String> environment;
+    private final HostResolver resolver;
+    private final AddressRace race = new AddressRace();
 
     public WebhookClient() {
-        this(TIMEOUT, System.getenv());
+        this(TIMEOUT, System.getenv(), HostResolver.SYSTEM);
     }
 
     /** The timeout covers the whole exchange, from the DNS lookup to the headers of the response. */
-    WebhookClient(Duration timeout, Map<String, String> environment) {
+    WebhookClient(Duration timeout, Map<String, String> environment, HostResolver resolver) {
+        this.resolver = resolver;
         this.environment = environment;
         this.timeout = timeout;
     }
@@ -55,42 +65,92 @@ public final class WebhookClient {
 
     /** Sends a test message. Returns why it was not accepted, or nothing if it was. */
     public Optional<String> test(Receiver receiver) throws InterruptedException {
-        return post(receiver, newId(), MessageBodies.test(Instant.now()).in(receiver.format()));
+        return post(receiver, newId(), MessageBodies.test(Instant.now()).in(receiver.format()))
+                .map(DeliveryFailure::reason);
     }
 
-    /** Returns why the message was not accepted, in words that reveal nothing of the URL, or nothing if it was. */
-    Optional<String> post(Receiver receiver, String id, String body) throws InterruptedException {
+    /** Returns why the message was not accepted, or nothing if it was. */
+    Optional<DeliveryFailure> post(Receiver receiver, String id, String body) throws InterruptedException {
         HttpRoute route = new HttpRoute(receiver.url(), environment);
         String through = route.proxy()
                 .map(name -> "; the connection goes through " + name)
                 .orElse("");
         // A socket's timeouts cover neither the DNS lookup nor an answer that arrives byte by byte. Closing it ends the
         // thread.
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            FutureTask<Integer> exchange =
-                    new FutureTask<>(() -> exchange(route, socket, request(route, receiver, id, body)));
+        CompletableFuture<Boolean> answered = new CompletableFuture<>();
+        try {
+            FutureTask<HttpResponse> exchange =
+                    new FutureTask<>(() -> exchange(route, request(route, receiver, id, body), answered));
             Thread thread = new Thread(exchange, "webhook-exchange");
             thread.setDaemon(true);
             thread.start();
-            int status = exchange.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            return status / 100 == 2
+            HttpResponse response = exchange.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            answered.complete(true);
+            return response.getCode() / 100 == 2
                     ? Optional.empty()
-                    : Optional.of("it answered with HTTP status " + status + through);
-        } catch (ExecutionException | TimeoutException | IOException e) {
-            return Optional.of(
+                    : Optional.of(DeliveryFailure.ofStatus(
+                            response.getCode(),
+                            Optional.ofNullable(response.getFirstHeader("Retry-After"))
+                                    .map(Header::getValue),
+                            Instant.now(),
+                            through));
+        } catch (ExecutionException | TimeoutException e) {
+            return Optional.of(DeliveryFailure.withoutAnswer(
                     e.getCause() instanceof ProxyException proxy
                             ? String.valueOf(proxy.getMessage())
-                            : reason(e) + through);
+                            : reason(e) + through));
+        } finally {
+            answered.complete(false);
         }
     }
 
-    private int exchange(HttpRoute route, Socket socket, ClassicHttpRequest request) throws IOException, HttpException {
-        route.connect(socket, (int) timeout.toMillis());
+    /** @param answered completes when the caller stops waiting, which closes the socket */
+    private HttpResponse exchange(HttpRoute route, ClassicHttpRequest request, CompletableFuture<Boolean> answered)
+            throws IOException, HttpException, InterruptedException {
+        AddressRace.Winner<Socket> winner = connect(route, answered);
+        Socket socket = winner.connection();
+        var unused = answered.thenAccept(inTime -> {
+            if (!inTime) {
+                race.failed(winner.address());
+            }
+            Closer.closeQuietly(socket);
+        });
+        if (route.needsTunnel()) {
+            openTunnel(route, socket);
+        }
         DefaultBHttpClientConnection http = HttpRoute.newConnection();
         http.bind(route.needsTls() ? route.startTls(socket, (SSLSocketFactory) SSLSocketFactory.getDefault()) : socket);
-        return new HttpRequestExecutor()
-                .execute(request, http, HttpCoreContext.create())
-                .getCode();
+        return new HttpRequestExecutor().execute(request, http, HttpCoreContext.create());
+    }
+
+    private AddressRace.Winner<Socket> connect(HttpRoute route, CompletableFuture<Boolean> answered)
+            throws IOException, InterruptedException {
+        InetSocketAddress first = route.resolve();
+        try {
+            CompletableFuture<AddressRace.Winner<Socket>> connecting =
+                    race.connect(resolver.resolve(first.getHostString(), first.getPort()), ConnectAttempt.ofSocket((int)
+                            timeout.toMillis()));
+            var unused = answered.thenRun(() -> connecting.cancel(false));
+            return connecting.get();
+        } catch (UnknownHostException e) {
+            throw route.connectFailure(e);
+        } catch (ExecutionException e) {
+            throw route.connectFailure(new IOException(e));
+        }
+    }
+
+    private static void openTunnel(HttpRoute route, Socket socket) throws ProxyException {
+        ClassicHttpRequest request = route.tunnelRequest();
+        HttpResponse response;
+        try {
+            // The connection is not closed, because the socket becomes the tunnel.
+            DefaultBHttpClientConnection http = HttpRoute.newConnection();
+            http.bind(socket);
+            response = new HttpRequestExecutor().execute(request, http, HttpCoreContext.create());
+        } catch (IOException | HttpException e) {
+            throw route.tunnelFailure(e);
+        }
+        route.checkTunnel(response.getCode());
     }
 
     private static ClassicHttpRequest request(HttpRoute route, Receiver receiver, String id, String body)

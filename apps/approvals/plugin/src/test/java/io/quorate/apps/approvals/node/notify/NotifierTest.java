@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.standardwebhooks.Webhook;
 import com.standardwebhooks.exceptions.WebhookVerificationException;
+import io.quorate.api.net.HostResolver;
 import io.quorate.apps.approvals.node.notify.TestReceiver.Post;
+import io.quorate.network.LogCapture;
+import io.quorate.network.Loopbacks;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -24,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -138,6 +142,107 @@ class NotifierTest {
     }
 
     @Test
+    void aReceiverIsReachedAtItsLastAddress() throws Exception {
+        Receiver chat = receivers(receiver.section("chat", "slack").replace("127.0.0.1", "localhost"))
+                .get(0);
+        try (Loopbacks loopbacks = new Loopbacks()) {
+            loopbacks.dropPackets(2, chat.url().getPort());
+
+            assertThat(new WebhookClient(Duration.ofMinutes(1), Map.of(), Loopbacks.resolving(2, 3, 1)).test(chat))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void aRejectedMessageHoldsUpNoOtherOfItsOriginAndIsTriedAgain() throws Exception {
+        receiver.reject("\"v1\"");
+        try (Notifier notifier = start(receiver.section("tickets", "standard"))) {
+            notifier.announce(wanted -> reading(0, waiting("v1", 0), waiting("v2", 0)));
+            String id = receiver.next().id();
+            assertThat(receiver.nextAccepted().body()).contains("\"v2\"");
+            assertThat(receiver.next().id()).isEqualTo(id);
+            assertThat(notifier.statuses().get(0).failing().orElseThrow().reason())
+                    .isEqualTo("it answered with HTTP status 400; it accepts other messages, but not " + id);
+
+            receiver.reject("nothing");
+            assertThat(receiver.nextAccepted().id()).isEqualTo(id);
+        }
+    }
+
+    /** Leaves a receiver that has answered 410 to the returned message, and would accept it now. */
+    private Post disable(String section) throws Exception {
+        receiver.answerWith(410);
+        try (Notifier notifier = start(section)) {
+            notifier.announce(wanted -> reading(0, waiting("v1", 0)));
+            Post gone = receiver.next();
+            while (!isDisabled(notifier)) {
+                Thread.yield();
+            }
+            receiver.answerWith(200);
+            return gone;
+        }
+    }
+
+    private static boolean isDisabled(Notifier notifier) {
+        return notifier.statuses()
+                .get(0)
+                .failing()
+                .filter(ReceiverStatus.Failing::disabled)
+                .isPresent();
+    }
+
+    @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aReceiverThatIsGoneStaysDisabledOverARestartUntilTheOperatorReloads() throws Exception {
+        String section = receiver.section("tickets", "standard");
+        Post gone = disable(section);
+        assertThat(directory.resolve(DisabledReceivers.NAME)).content().doesNotContain(TestReceiver.PATH);
+
+        try (Notifier notifier = start(section)) {
+            assertThat(isDisabled(notifier)).isTrue();
+            notifier.retryAll();
+            assertThat(receiver.next().id()).isEqualTo(gone.id());
+            assertThat(directory.resolve(DisabledReceivers.NAME)).doesNotExist();
+        }
+    }
+
+    @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void anotherUrlIsNotDisabled() throws Exception {
+        String section = receiver.section("tickets", "standard");
+        Post gone = disable(section);
+
+        try (Notifier notifier = start(section.replace(TestReceiver.PATH, "/new"))) {
+            assertThat(isDisabled(notifier)).isFalse();
+            assertThat(receiver.next().id()).isEqualTo(gone.id());
+        }
+    }
+
+    @Test
+    void retryAfterIsTakenFromTheAnswer() throws Exception {
+        assertThat(failureOf("HTTP/1.1 429 Slow\r\nretry-after: 120\r\nContent-Length: 0\r\n\r\n"))
+                .contains(new DeliveryFailure(
+                        DeliveryFailure.Kind.OVERLOADED, "it answered with HTTP status 429", Duration.ofMinutes(2)));
+    }
+
+    /** 0.7.0 discards the whole file for a field that it does not know. */
+    @Test
+    void theFileKeepsTheFormatOf070AndTheLogNamesWhatIsDropped() throws Exception {
+        String stored = "{\"announced\":{},\"queues\":{\"silent/SLACK\":[%s]%s}}";
+        String entry = "{\"id\":\"%s\",\"origin\":\"ci\",\"queuedMillis\":%d,\"body\":\"{}\"}";
+        String kept = entry.formatted("msg_kept", System.currentTimeMillis());
+        Path file = Files.writeString(
+                directory.resolve(NotificationFile.NAME),
+                stored.formatted(kept, ",\"removed/SLACK\":[" + entry.formatted("msg_orphan", 0) + "]"));
+        try (LogCapture log = new LogCapture("quorate.webhooks");
+                Notifier notifier = start(silentSection())) {
+            assertThat(notifier.statuses().get(0).queued()).isEqualTo(1);
+            assertThat(file).hasContent(stored.formatted(kept, ""));
+            assertThat(log.lines()).anyMatch(line -> line.contains("dropped the message msg_orphan of ci"));
+        }
+    }
+
+    @Test
     void aRedirectIsAFailureAndIsNotFollowed() throws Exception {
         receiver.answerWith(307);
         assertThat(new WebhookClient()
@@ -148,7 +253,7 @@ class NotifierTest {
 
     @Test
     void aReceiverThatDoesNotAnswerIsGivenUp() throws Exception {
-        assertThat(new WebhookClient(Duration.ofSeconds(1), Map.of())
+        assertThat(new WebhookClient(Duration.ofSeconds(1), Map.of(), HostResolver.SYSTEM)
                         .test(receivers(silentSection()).get(0)))
                 .contains("it did not answer within 1 s");
     }
@@ -183,8 +288,13 @@ class NotifierTest {
 
     /** Answers a test message with this text. The client must come to a result, and close the connection. */
     private Optional<String> outcomeOf(String answer) throws Exception {
+        return failureOf(answer).map(DeliveryFailure::reason);
+    }
+
+    private Optional<DeliveryFailure> failureOf(String answer) throws Exception {
         Receiver target = receivers(silentSection()).get(0);
-        FutureTask<Optional<String>> outcome = new FutureTask<>(() -> new WebhookClient().test(target));
+        FutureTask<Optional<DeliveryFailure>> outcome =
+                new FutureTask<>(() -> new WebhookClient().post(target, "id", "{}"));
         new Thread(outcome).start();
         try (Socket socket = silent.accept()) {
             assertThat(socket.getInputStream().read()).isEqualTo('P');

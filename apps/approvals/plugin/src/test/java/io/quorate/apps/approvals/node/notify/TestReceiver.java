@@ -12,6 +12,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -33,14 +34,15 @@ public final class TestReceiver implements AutoCloseable {
     private final HttpServer server;
     private final BlockingQueue<Post> posts = new LinkedBlockingQueue<>();
     private volatile int status = 200;
+    private volatile Optional<String> rejected = Optional.empty();
 
     public TestReceiver() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             Map<String, List<String>> headers = new TreeMap<>();
             exchange.getRequestHeaders().forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values));
-            Post post = new Post(
-                    headers, new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8), status);
+            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            Post post = new Post(headers, body, rejected.filter(body::contains).isPresent() ? 400 : status);
             posts.add(post);
             exchange.getResponseHeaders().add("Location", "/elsewhere");
             exchange.sendResponseHeaders(post.status(), -1);
@@ -67,6 +69,11 @@ public final class TestReceiver implements AutoCloseable {
 
     public void answerWith(int other) {
         status = other;
+    }
+
+    /** Answers 400 to each message that contains this text. */
+    public void reject(String text) {
+        rejected = Optional.of(text);
     }
 
     /** Waits for the next request. */

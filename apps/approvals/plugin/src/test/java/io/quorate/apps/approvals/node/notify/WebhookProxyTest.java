@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.quorate.client.Authorities;
+import io.quorate.network.Loopbacks;
 import io.quorate.network.http.TestAuthority;
 import io.quorate.network.http.TestProxy;
 import java.io.IOException;
@@ -34,8 +35,9 @@ class WebhookProxyTest {
         return new TestProxy(server.getAddress().getPort());
     }
 
+    /** The proxy is found only at the second of its addresses. */
     private static Optional<String> post(String url, String variable, String value) throws InterruptedException {
-        return new WebhookClient(Duration.ofMinutes(1), Map.of(variable, value))
+        return new WebhookClient(Duration.ofMinutes(1), Map.of(variable, value), Loopbacks.resolving(2, 1))
                 .test(new Receiver("chat", URI.create(url), Optional.empty()));
     }
 

@@ -26,15 +26,20 @@ final class DiskForecast {
     /** A line that reaches further is only noise. */
     private static final Duration HORIZON = Duration.ofDays(36_500);
 
-    private record Sample(long nanos, long bytes) {}
+    /** The size of some file systems, such as ZFS, varies all the time. Only a change by this part of it is a resize. */
+    private static final double RESIZE = 0.01;
+
+    /** @param bytes the space that would be left if the disk had never been resized */
+    private record Sample(long nanos, long bytes, long size) {}
 
     private final Deque<Sample> samples = new ArrayDeque<>();
     private double bytesPerSecond;
+    private long addedBytes;
 
-    /** Takes the space that is left now, and returns for how long it will last, unless it does not shrink. */
-    Optional<Duration> timeLeft(long nanos, long bytes) {
+    /** Takes the space that is left now and the size of the disk, and returns for how long the space will last, unless it does not shrink. */
+    Optional<Duration> timeLeft(long nanos, long bytes, long size) {
         if (samples.isEmpty() || nanos - samples.getLast().nanos() >= SAMPLE_NANOS) {
-            samples.addLast(new Sample(nanos, bytes));
+            samples.addLast(sample(nanos, bytes, size));
             if (samples.size() > MAX_SAMPLES) {
                 samples.removeFirst();
             }
@@ -44,6 +49,15 @@ final class DiskForecast {
         return bytesPerSecond > 0 && seconds < HORIZON.toSeconds()
                 ? Optional.of(Duration.ofSeconds(Math.round(seconds)))
                 : Optional.empty();
+    }
+
+    /** A resize says nothing about the rate, which is taken to have gone on during that minute. */
+    private Sample sample(long nanos, long bytes, long size) {
+        Sample last = samples.peekLast();
+        if (last != null && Math.abs(size - last.size()) > RESIZE * last.size()) {
+            addedBytes = bytes - last.bytes() + Math.round(bytesPerSecond * (nanos - last.nanos()) / 1e9);
+        }
+        return new Sample(nanos, bytes - addedBytes, size);
     }
 
     /** The winsorized mean of the periods' losses, in bytes a second: the extreme ones count like the next in rank. */

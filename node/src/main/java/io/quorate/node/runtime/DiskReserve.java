@@ -19,8 +19,7 @@ final class DiskReserve {
 
     private static final long MAX_BYTES = 5_000_000_000L;
 
-    private final long fixed;
-    private final long total;
+    private final LongSupplier total;
     private final LongSupplier free;
     private final LongSupplier working;
     private final LongSupplier nanos;
@@ -32,20 +31,19 @@ final class DiskReserve {
      *
      * @param working returns the free space that the store needs for its work
      */
-    DiskReserve(long total, LongSupplier free, LongSupplier working, LongSupplier nanos) {
+    DiskReserve(LongSupplier total, LongSupplier free, LongSupplier working, LongSupplier nanos) {
         this.total = total;
-        this.fixed = Math.max(MIN_BYTES, Math.min(MAX_BYTES, total / 10));
         this.free = free;
         this.working = working;
         this.nanos = nanos;
-        this.space = new DiskSpace(total, total, 0, DiskSpace.Level.ENOUGH, Optional.empty());
+        this.space = new DiskSpace(0, 0, 0, DiskSpace.Level.ENOUGH, Optional.empty());
         check();
     }
 
     /** The reserve of the disk that holds a directory. */
     static DiskReserve of(Path directory, LongSupplier working) {
         return new DiskReserve(
-                directory.toFile().getTotalSpace(), directory.toFile()::getUsableSpace, working, System::nanoTime);
+                directory.toFile()::getTotalSpace, directory.toFile()::getUsableSpace, working, System::nanoTime);
     }
 
     /** Whether all other transactions must be refused. */
@@ -63,10 +61,11 @@ final class DiskReserve {
         return space;
     }
 
-    /** Reads the free space, and logs a change. */
+    /** Reads the size and the free space, and logs a change. */
     void check() {
+        long size = total.getAsLong();
         long bytes = free.getAsLong();
-        long reserve = fixed + working.getAsLong();
+        long reserve = Math.max(MIN_BYTES, Math.min(MAX_BYTES, size / 10)) + working.getAsLong();
         // Free space fluctuates during compaction. The margin also prevents flapping.
         long margin = Math.min(MAX_BYTES, reserve / 4);
         DiskSpace.Level level;
@@ -84,6 +83,6 @@ final class DiskReserve {
                     bytes / 1_000_000,
                     reserve / 1_000_000);
         }
-        space = new DiskSpace(total, bytes, reserve, level, forecast.timeLeft(nanos.getAsLong(), bytes - reserve));
+        space = new DiskSpace(size, bytes, reserve, level, forecast.timeLeft(nanos.getAsLong(), bytes - reserve, size));
     }
 }

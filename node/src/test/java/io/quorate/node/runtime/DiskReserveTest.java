@@ -18,11 +18,13 @@ class DiskReserveTest {
     private static final long MB = 1_000_000;
     private static final long GB = 1_000 * MB;
 
+    private final AtomicLong size = new AtomicLong();
     private final AtomicLong free = new AtomicLong(10 * GB);
     private final AtomicLong nanos = new AtomicLong();
 
     private DiskReserve reserve(long total, long working) {
-        return new DiskReserve(total, free::get, () -> working, nanos::get);
+        size.set(total);
+        return new DiskReserve(size::get, free::get, () -> working, nanos::get);
     }
 
     private Level levelAt(DiskReserve reserve, long bytes) {
@@ -108,6 +110,21 @@ class DiskReserveTest {
 
         assertThat(forecast(reserve(20 * GB, 0), 24 * 60, free))
                 .hasValueSatisfying(time -> assertThat(time).isBetween(Duration.ofDays(3), Duration.ofDays(6)));
+    }
+
+    @Test
+    void anEnlargedDiskKeepsItsRateAndGetsTheReserveOfItsNewSize() {
+        DiskReserve reserve = reserve(20 * GB, 0);
+        forecast(reserve, 100, minute -> 10 * GB - minute * MB);
+
+        size.set(40 * GB);
+
+        for (int passed = 101; passed < 200; passed++) {
+            assertThat(forecast(reserve, 1, minute -> 29 * GB - minute * MB))
+                    .contains(Duration.ofMinutes(25_000 - passed));
+        }
+        assertThat(reserve.space().total()).isEqualTo(40 * GB);
+        assertThat(reserve.space().reserve()).isEqualTo(4 * GB);
     }
 
     /** Lets minutes pass, with a function from the minute to the free space. */

@@ -122,7 +122,7 @@ public final class NodeAnswers {
 
     /** The result of {@code chain.storage}. */
     public record Stored(
-            @Doc("the size of the database, without its newest writes; absent if the node is stopped")
+            @Doc("the size of all files in the directory db; absent if the node is stopped")
             Optional<Long> databaseBytes,
 
             @Doc("lowest height from which all blocks are stored")

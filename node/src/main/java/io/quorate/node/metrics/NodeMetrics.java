@@ -204,7 +204,7 @@ public final class NodeMetrics implements AutoCloseable {
     /**
      * Registers all metrics but the {@linkplain #show levels}.
      *
-     * @param disk a directory on the disk that the node writes to
+     * @param disk the base path, whose directories may be on other volumes
      */
     public NodeMetrics(Path disk) {
         registerOwnGauges();
@@ -303,7 +303,7 @@ public final class NodeMetrics implements AutoCloseable {
         gauge("snapshot.offered.height", "Height of the state that peers can download; 0 if none is offered", offered);
     }
 
-    /** Records the size of the database's table files. */
+    /** Records the size of the database's files. */
     public void databaseSize(long bytes) {
         databaseBytes.set(bytes);
     }
@@ -364,7 +364,7 @@ public final class NodeMetrics implements AutoCloseable {
                 participants::get);
         bytes(
                 "storage.size.bytes",
-                "Size of the database's table files, without its write-ahead log and snapshots",
+                "Size of all files in the directory db: tables, state tree and write-ahead log",
                 databaseBytes::get);
         bytes(
                 "storage.reserve.bytes",
@@ -391,7 +391,7 @@ public final class NodeMetrics implements AutoCloseable {
         new ProcessorMetrics().bindTo(registry);
         new FileDescriptorMetrics().bindTo(registry);
         new UptimeMetrics().bindTo(registry);
-        new DiskSpaceMetrics(disk.toFile()).bindTo(registry);
+        Volumes.of(disk).forEach(directory -> new DiskSpaceMetrics(directory.toFile()).bindTo(registry));
     }
 
     private Timer histogram(String name, String help) {

@@ -99,6 +99,8 @@ final class PeriodicChecks {
         if (!parts.node.genesis.development()) {
             searchOwnerKeys(parts.node.config, resources);
         }
+        // It reads a directory, so a stalled disk would block the findings that report the stall.
+        resources.add(TimerThread.named("disk-usage")).every(FINDINGS_INTERVAL, this::reportDatabaseSize);
         DiskLog diskLog = new DiskLog();
         resources
                 .add(TimerThread.named("disk-monitor"))
@@ -136,8 +138,6 @@ final class PeriodicChecks {
         List<Headroom> all = parts.monitoring.headroom.read();
         healthLog.report(all);
         instruments.metrics().headroom(all);
-        BlockStore.ifReadable(() -> Optional.of(storage.store.sizeOnDisk()))
-                .ifPresent(instruments.metrics()::databaseSize);
         NodeReadings readings = new NodeReadings(
                 Instant.now(),
                 new ChainQueries(storage.store.state())::validatorOf,
@@ -158,6 +158,11 @@ final class PeriodicChecks {
         Findings findings = Findings.of(health, readings);
         healthLog.report(findings);
         instruments.metrics().findings(findings);
+    }
+
+    private void reportDatabaseSize() {
+        BlockStore.ifReadable(() -> Optional.of(storage.store.sizeOnDisk()))
+                .ifPresent(instruments.metrics()::databaseSize);
     }
 
     private void checkDisk() {

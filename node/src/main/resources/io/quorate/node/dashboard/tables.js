@@ -123,7 +123,7 @@ export function showStorage({ databaseBytes, oldestHeight, newestHeight, snapsho
         oldestHeight > 1
           ? html("span", {}, blockLink(oldestHeight), " to ", blockLink(newestHeight), "; earlier ones are pruned")
           : "all since genesis",
-      Database: databaseBytes === undefined ? undefined : `${bytes(databaseBytes)}, without its newest writes`,
+      Database: databaseBytes === undefined ? undefined : bytes(databaseBytes),
       Disk:
         diskSpace &&
         `${bytes(diskSpace.freeBytes)} free, of which ${bytes(diskSpace.reserveBytes)} are kept in reserve${forecast}`,

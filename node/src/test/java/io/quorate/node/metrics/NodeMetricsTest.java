@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.version.BuildInfo;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.protocol.types.Misbehaviour;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeMetricsTest {
     /** The metrics that dashboards may rely on. */
@@ -190,5 +198,35 @@ class NodeMetricsTest {
         assertThat(metrics.scrape())
                 .contains("quorate_build_info{commit=\"" + BuildInfo.CURRENT.commit() + "\",version=\""
                         + BuildInfo.CURRENT.version() + "\"} 1");
+    }
+
+    /** Temporary directories in memory, which is another volume than that of the default ones. */
+    static final class InMemory implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
+                throws IOException {
+            return Files.createTempDirectory(Path.of("/dev/shm"), "quorate");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"db", "journal", "snapshots"})
+    @EnabledOnOs(OS.LINUX)
+    void aDirectoryOnAnotherVolumeHasDiskMetricsOfItsOwn(
+            String name, @TempDir Path base, @TempDir(factory = InMemory.class) Path volume) throws IOException {
+        Files.createDirectory(base.resolve("net"));
+        Path link = Files.createSymbolicLink(base.resolve(name), volume);
+
+        try (NodeMetrics linked = new NodeMetrics(base)) {
+            assertThat(linked.registry().get("disk.free").gauges())
+                    .extracting(gauge -> gauge.getId().getTag("path"))
+                    .containsExactlyInAnyOrder(base.toString(), link.toString());
+            assertThat(linked.registry()
+                            .get("disk.total")
+                            .tag("path", link.toString())
+                            .gauge()
+                            .value())
+                    .isEqualTo((double) volume.toFile().getTotalSpace());
+        }
     }
 }

@@ -42,7 +42,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Stores the finalized chain and its state in RocksDB. Each commit is one write batch; one sync makes all earlier
@@ -475,9 +474,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         return pruner;
     }
 
-    /** The size of all table files, in bytes. Thread-safe. */
+    /** The size of all files in the database's directory, in bytes. It reads that directory. Thread-safe. */
     public long sizeOnDisk() {
-        return Stream.of(Column.values()).mapToLong(database::tableBytes).sum();
+        return DirectorySize.of(database.directory());
     }
 
     /** The number of single values that were read from RocksDB so far. Thread-safe. */

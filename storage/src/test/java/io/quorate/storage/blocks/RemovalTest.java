@@ -122,6 +122,28 @@ class RemovalTest {
     }
 
     @Test
+    void theSizeOnDiskHasTheTreeAndTheWriteAheadLogAlsoBehindALink(@TempDir Path volume) throws IOException {
+        BasePath.mark(directory);
+        Files.createSymbolicLink(directory.resolve(BasePath.DATABASE), volume);
+        try (BasePath base = BasePath.open(directory)) {
+            try (RocksBlockStore store = filled(base)) {
+                store.writeState();
+            }
+            Files.write(volume.resolve("other"), new byte[1_000]);
+            try (RocksBlockStore store = RocksBlockStore.openReadOnly(base, StoredSamples.CHAIN, RocksLimits.SMALL);
+                    Stream<Path> listing = Files.list(volume)) {
+                List<Path> files = listing.toList();
+
+                assertThat(files.toString()).contains("tree-", ".log");
+                assertThat(store.sizeOnDisk())
+                        .isEqualTo(files.stream()
+                                .mapToLong(file -> file.toFile().length())
+                                .sum());
+            }
+        }
+    }
+
+    @Test
     void removalContinuesWithTheNextCallAndAfterARestart() {
         try (BasePath base = BasePath.open(directory)) {
             try (RocksBlockStore store = filled(base)) {

@@ -54,32 +54,34 @@ groups:
           summary: "{{ $labels.instance }} sees two nodes with the keys of one validator"
           description: "Run quorate diagnose against that node, and have the validator's operator stop one of the two."
 
+      # Prometheus begins the wait of "for" anew when a label changes. This rule and the next two therefore drop the label that
+      # holds the cause, and their summaries look it up.
       - alert: ValidatorMisconfigured
-        expr: health_findings{code=~"left|not_joined|next_key"} > 0
+        expr: max without (code) (health_findings{code=~"left|not_joined|next_key"}) > 0
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} runs with --validator, but the coming validator sets lack its key: {{ $labels.code }}"
+          summary: "{{ $labels.instance }} runs with --validator, but the coming validator sets lack its key:{{ range printf `health_findings{job=%q,instance=%q,code=~'left|not_joined|next_key'} > 0` $labels.job $labels.instance | query }} {{ .Labels.code }}{{ end }}"
           description: "Run quorate diagnose against that node."
 
-      # Nobody is waiting for the votes of a validator that has not joined yet, or has left.
+      # Nobody is waiting for the votes of a validator that has not joined yet, or has left. A spare node waits for its signer.
       - alert: ValidatorDoesNotSign
-        expr: consensus_signing{reason!~"awaiting_genesis|joining|not_joined|not_in_set|next_key|left"} == 0
+        expr: max without (reason) (consensus_signing{reason!~"awaiting_genesis|joining|not_joined|not_in_set|next_key|left|signer_busy"}) == 0
         for: 2m
         labels:
           severity: critical
         annotations:
-          summary: "the validator {{ $labels.instance }} is not signing: {{ $labels.reason }}"
+          summary: "the validator {{ $labels.instance }} is not signing:{{ range printf `consensus_signing{job=%q,instance=%q} == 0` $labels.job $labels.instance | query }} {{ .Labels.reason }}{{ end }}"
           description: "Run quorate diagnose against that node."
 
       - alert: SignerFails
-        expr: consensus_signing{reason=~"signer_(absent|slow|refuses)"} == 0
+        expr: max without (reason) (consensus_signing{reason=~"signer_(absent|slow|refuses)"}) == 0
         for: 30s
         labels:
           severity: critical
         annotations:
-          summary: "the validator {{ $labels.instance }} gets no signatures: {{ $labels.reason }}"
+          summary: "the validator {{ $labels.instance }} gets no signatures:{{ range printf `consensus_signing{job=%q,instance=%q} == 0` $labels.job $labels.instance | query }} {{ .Labels.reason }}{{ end }}"
           description: "Run quorate diagnose against that node, and read the signer's log. The node resumes by itself."
 
       # Every node reports on every validator. The maximum makes one alert of these reports.
@@ -107,7 +109,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "the disk of {{ $labels.instance }} is nearly full"
+          summary: "the disk of {{ $labels.instance }} that holds {{ $labels.path }} is nearly full"
 
       # The forecast of a node that has just started rests on a few minutes, so it must hold for an hour.
       - alert: DiskFullSoon
@@ -204,6 +206,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot deliver notifications to the webhook {{ $labels.receiver }}"
           description: "Approvers may miss requests. Run quorate diagnose against that node for the reason."
+
+      - alert: NotificationsDropped
+        expr: increase(webhook_dropped_total[1h]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has given up notifications to the webhook {{ $labels.receiver }}"
+          description: "The node's log names them. Tell the approvers to look at that node's dashboard."
 
       - alert: RequestWaiting
         expr: approval_requests_waiting > 0 and approval_longest_wait_seconds > 60

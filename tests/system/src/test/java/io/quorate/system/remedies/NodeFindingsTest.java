@@ -245,7 +245,8 @@ class NodeFindingsTest {
                 directory, List.of(alice, dave), alerts -> alerts.replaceAll("for: \\w+", "for: 0s"))) {
             for (String query : List.of(
                     "ALERTS{alertstate='firing',instance='dave',alertname='ValidatorRemoved',code='tombstoned'}",
-                    "ALERTS{alertstate='firing',instance='dave',alertname='ValidatorDoesNotSign',reason='tombstoned'}",
+                    "ALERTS{alertstate='firing',instance='dave',alertname='ValidatorDoesNotSign'}",
+                    "consensus_signing{instance='dave',reason='tombstoned'}",
                     "ALERTS{alertstate='firing',instance='alice',alertname='FaultToleranceLost'}",
                     "validator_status{instance='alice',validator='dave',status='tombstoned'}",
                     "validator_stake{instance='alice',validator='dave'} < 100",

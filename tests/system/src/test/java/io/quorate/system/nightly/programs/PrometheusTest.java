@@ -225,7 +225,7 @@ class PrometheusTest {
         expressions.addAll(alerts());
         Set<String> missing = used(expressions);
         missing.removeIf(name -> name.startsWith("rpc_certificate_")); // these nodes serve no TLS
-        missing.remove("webhook_failing"); // and they have no webhooks
+        missing.removeIf(name -> name.startsWith("webhook_")); // and they have no webhooks
         assertThat(missing).hasSizeGreaterThan(20);
         int[] calls = {0};
 
@@ -391,8 +391,68 @@ class PrometheusTest {
                 """.formatted(series));
     }
 
+    /** No cause lasts for as long as an alert waits. */
     @Test
-    void onlyAWebhookThatKeepsFailingRaisesAnAlert() throws Exception {
+    void aChangingCauseDoesNotRestartTheWaitOfAnAlertAndASpareRaisesNone() throws Exception {
+        assertRuleTestPasses("causes.yml", """
+                rule_files: [alerts.yml]
+                evaluation_interval: 20s
+                tests:
+                  - interval: 20s
+                    input_series:
+                      - {series: 'consensus_signing{job="q",instance="a",reason="signer_absent"}', values: 0 stale 0 stale 0 stale 0}
+                      - {series: 'consensus_signing{job="q",instance="a",reason="signer_slow"}', values: _ 0 stale 0 stale 0 stale}
+                      - {series: 'consensus_signing{job="q",instance="spare",reason="signer_busy"}', values: 0x6}
+                      - {series: 'health_findings{job="q",instance="b",code="not_joined"}', values: 1x9 0x9}
+                      - {series: 'health_findings{job="q",instance="b",code="next_key"}', values: 0x9 1x9}
+                    alert_rule_test:
+                      - alertname: SignerFails
+                        eval_time: 1m
+                        exp_alerts:
+                          - exp_labels: {severity: critical, job: q, instance: a}
+                            exp_annotations:
+                              summary: "the validator a gets no signatures: signer_slow"
+                              description: "Run quorate diagnose against that node, and read the signer's log. The node resumes by itself."
+                      - alertname: ValidatorDoesNotSign
+                        eval_time: 2m
+                        exp_alerts:
+                          - exp_labels: {severity: critical, job: q, instance: a}
+                            exp_annotations:
+                              summary: "the validator a is not signing: signer_absent"
+                              description: "Run quorate diagnose against that node."
+                      - alertname: ValidatorMisconfigured
+                        eval_time: 5m
+                        exp_alerts:
+                          - exp_labels: {severity: warning, job: q, instance: b}
+                            exp_annotations:
+                              summary: "b runs with --validator, but the coming validator sets lack its key: next_key"
+                              description: "Run quorate diagnose against that node."
+                """);
+    }
+
+    @Test
+    void theAlertOfAFullDiskNamesTheVolume() throws Exception {
+        assertRuleTestPasses("volumes.yml", """
+                rule_files: [alerts.yml]
+                tests:
+                  - interval: 1m
+                    input_series:
+                      - {series: 'quorate_build_info{instance="a"}', values: 1x5}
+                      - {series: 'disk_total_bytes{instance="a",path="/node"}', values: 100x5}
+                      - {series: 'disk_free_bytes{instance="a",path="/node"}', values: 90x5}
+                      - {series: 'disk_total_bytes{instance="a",path="/node/db"}', values: 100x5}
+                      - {series: 'disk_free_bytes{instance="a",path="/node/db"}', values: 5x5}
+                    alert_rule_test:
+                      - alertname: DiskFilling
+                        eval_time: 5m
+                        exp_alerts:
+                          - exp_labels: {severity: warning, instance: a, path: /node/db}
+                            exp_annotations: {summary: "the disk of a that holds /node/db is nearly full"}
+                """);
+    }
+
+    @Test
+    void onlyAWebhookThatKeepsFailingOrLosesAMessageRaisesAnAlert() throws Exception {
         assertRuleTestPasses("webhooks.yml", """
                 rule_files: [alerts.yml]
                 tests:
@@ -400,11 +460,14 @@ class PrometheusTest {
                     input_series:
                       - {series: 'webhook_failing{receiver="dead"}', values: 1x20}
                       - {series: 'webhook_failing{receiver="flaky"}', values: 1x9 0 1x9}
+                      - {series: 'webhook_dropped_total{receiver="flaky"}', values: 3x20}
+                      - {series: 'webhook_dropped_total{receiver="picky"}', values: 0x9 1x10}
                     promql_expr_test:
                       - expr: count by (alertname, receiver) (ALERTS{alertstate="firing"})
                         eval_time: 20m
                         exp_samples:
                           - {labels: '{alertname="WebhookFailing",receiver="dead"}', value: 1}
+                          - {labels: '{alertname="NotificationsDropped",receiver="picky"}', value: 1}
                 """);
     }
 
@@ -657,8 +720,8 @@ class PrometheusTest {
                       - expr: count by (alertname, instance, validator, reason) (ALERTS{alertstate="firing"})
                         eval_time: 10m
                         exp_samples:
-                          - {labels: '{alertname="ValidatorDoesNotSign",instance="b",reason="silenced"}', value: 1}
-                          - {labels: '{alertname="SignerFails",instance="c",reason="signer_slow"}', value: 1}
+                          - {labels: '{alertname="ValidatorDoesNotSign",instance="b"}', value: 1}
+                          - {labels: '{alertname="SignerFails",instance="c"}', value: 1}
                           - {labels: '{alertname="ValidatorMissing",validator="b"}', value: 1}
                           - {labels: '{alertname="EvidenceSeen",reason="Collusion"}', value: 1}
                           - {labels: '{alertname="DatabaseDamaged",instance="b"}', value: 1}

@@ -88,7 +88,7 @@ final class HttpDialer {
 
     private Destination destination() {
         try {
-            InetSocketAddress first = route.resolve();
+            InetSocketAddress first = route.firstHop();
             return new Destination(
                     new HttpHost(node.url().getHost(), route.port()),
                     resolver.resolve(first.getHostString(), first.getPort()),

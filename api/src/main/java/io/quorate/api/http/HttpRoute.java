@@ -11,8 +11,6 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.hc.core5.http.ClassicHttpRequest;
-import org.apache.hc.core5.http.ClassicHttpResponse;
-import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
@@ -22,8 +20,7 @@ import org.apache.hc.core5.net.URIAuthority;
 
 /**
  * The way to one HTTP or HTTPS URL. A proxy forwards plain requests, and opens a tunnel for TLS, so it sees nothing of
- * an HTTPS request but its host and port. Only connecting has a timeout: the caller ends all else by closing its
- * socket. A caller with non-blocking sockets takes the steps of {@link #connect} itself. Immutable.
+ * an HTTPS request but its host and port. The caller opens the connection. Immutable.
  */
 public final class HttpRoute {
     /** Bounds the headers of a response. */
@@ -59,30 +56,13 @@ public final class HttpRoute {
         return url.getPort() >= 0 ? url.getPort() : needsTls() ? 443 : 80;
     }
 
-    /**
-     * Connects a new socket, and sends nothing of a request.
-     *
-     * @throws ProxyException for every failure, if there is a proxy
-     */
-    public void connect(Socket socket, int timeoutMillis) throws IOException {
-        InetSocketAddress address = resolve();
-        try {
-            socket.connect(address, timeoutMillis);
-        } catch (IOException e) {
-            throw connectFailure(e);
-        }
-        if (needsTunnel()) {
-            openTunnel(socket);
-        }
-    }
-
-    /** Looks up the address of the proxy, or else of the server. Blocks. An unknown host stays unresolved. */
-    public InetSocketAddress resolve() throws ProxyException {
+    /** The host and port to connect to, unresolved: those of the proxy, or else of the server. */
+    public InetSocketAddress firstHop() throws ProxyException {
         if (proxy.isEmpty()) {
-            return new InetSocketAddress(url.getHost(), port());
+            return InetSocketAddress.createUnresolved(url.getHost(), port());
         }
         ProxyVariable.Address address = proxy.get().address();
-        return new InetSocketAddress(address.host(), address.port());
+        return InetSocketAddress.createUnresolved(address.host(), address.port());
     }
 
     /** What to report if connecting has failed: a {@link ProxyException} if there is a proxy, or else the cause. */
@@ -108,26 +88,6 @@ public final class HttpRoute {
                 .authorization()
                 .ifPresent(value -> request.setHeader("Proxy-Authorization", value));
         return request;
-    }
-
-    private void openTunnel(Socket socket) throws ProxyException {
-        ClassicHttpRequest request = tunnelRequest();
-        int status;
-        try {
-            // The connection is not closed, because the socket becomes the tunnel.
-            DefaultBHttpClientConnection http = newConnection();
-            http.bind(socket);
-            http.sendRequestHeader(request);
-            http.flush();
-            ClassicHttpResponse response = http.receiveResponseHeader();
-            if (response == null) {
-                throw new IOException("connection closed without a response");
-            }
-            status = response.getCode();
-        } catch (IOException | HttpException e) {
-            throw tunnelFailure(e);
-        }
-        checkTunnel(status);
     }
 
     /** What to report if the request for a tunnel got no response. */

@@ -2,20 +2,13 @@ package io.quorate.api.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThatCode;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
+import java.net.InetAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,10 +35,8 @@ class HttpRouteTest {
     void anUnusableValueIsAnErrorThatDoesNotRepeatIt(String value) throws IOException {
         HttpRoute route = route("https://node.example.org", Map.of("HTTPS_PROXY", value));
 
-        try (Socket socket = new Socket()) {
-            assertThatThrownBy(() -> route.connect(socket, 1))
-                    .hasMessage("HTTPS_PROXY does not have the form http://[USER:PASSWORD@]HOST:PORT");
-        }
+        assertThatThrownBy(route::firstHop)
+                .hasMessage("HTTPS_PROXY does not have the form http://[USER:PASSWORD@]HOST:PORT");
         assertThat(route.proxy()).contains("the proxy (HTTPS_PROXY)");
     }
 
@@ -54,7 +45,7 @@ class HttpRouteTest {
     void aSocksProxyIsNamedAsUnsupportedUnlessItIsBypassed(String value) {
         Map<String, String> environment = Map.of("HTTP_PROXY", value, "NO_PROXY", "10.0.0.0/8");
 
-        assertThatThrownBy(route("http://node.example.org", environment)::resolve)
+        assertThatThrownBy(route("http://node.example.org", environment)::firstHop)
                 .isInstanceOfSatisfying(
                         ProxyException.class, e -> assertThat(e.isPermanent()).isTrue())
                 .hasMessage("HTTP_PROXY names a SOCKS proxy, which is not supported: name an HTTP proxy, or add the"
@@ -79,7 +70,7 @@ class HttpRouteTest {
     void nothingGoesToTheProxyIfAnEntryOfNoProxyCannotBeUnderstood(String entry) {
         HttpRoute route = route("http://10.1.2.3", Map.of("HTTP_PROXY", "a:1", "no_proxy", "example.org," + entry));
 
-        assertThatThrownBy(route::resolve)
+        assertThatThrownBy(route::firstHop)
                 .isInstanceOfSatisfying(
                         ProxyException.class, e -> assertThat(e.isPermanent()).isTrue())
                 .hasMessageStartingWith("no_proxy has the entry \"" + entry + "\", which is not a name");
@@ -88,34 +79,15 @@ class HttpRouteTest {
 
     @Test
     void aProxyAtAnIpv6AddressIsAskedForAnIpv6Server() throws Exception {
-        try (ServerSocket proxy = new ServerSocket();
-                Socket socket = new Socket()) {
-            assumeThatCode(() -> proxy.bind(new InetSocketAddress("::1", 0)))
-                    .as("this machine has no ::1")
-                    .doesNotThrowAnyException();
-            String value = "http://[::1]:" + proxy.getLocalPort();
-            Map<String, String> environment = Map.of("HTTPS_PROXY", value, "HTTP_PROXY", value);
-            FutureTask<String> firstLine = new FutureTask<>(() -> {
-                try (Socket accepted = proxy.accept()) {
-                    List<String> head = new BufferedReader(
-                                    new InputStreamReader(accepted.getInputStream(), StandardCharsets.US_ASCII))
-                            .lines()
-                            .takeWhile(line -> !line.isEmpty())
-                            .toList();
-                    accepted.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-                    return head.get(0);
-                }
-            });
-            new Thread(firstLine).start();
+        Map<String, String> environment = Map.of("HTTPS_PROXY", "http://[::1]:3128", "HTTP_PROXY", "http://[::1]:3128");
+        HttpRoute route = route("https://[2001:db8::5]:9944", environment);
 
-            route("https://[2001:db8::5]:9944", environment).connect(socket, 10_000);
-
-            assertThat(firstLine.get()).isEqualTo("CONNECT [2001:db8::5]:9944 HTTP/1.1");
-            assertThat(route("http://[2001:db8::5]:9944", environment)
-                            .post(new byte[0])
-                            .getRequestUri())
-                    .isEqualTo("http://[2001:db8::5]:9944/");
-        }
+        assertThat(InetAddress.getByName(route.firstHop().getHostString())).isEqualTo(InetAddress.getByName("::1"));
+        assertThat(route.tunnelRequest().getRequestUri()).isEqualTo("[2001:db8::5]:9944");
+        assertThat(route("http://[2001:db8::5]:9944", environment)
+                        .post(new byte[0])
+                        .getRequestUri())
+                .isEqualTo("http://[2001:db8::5]:9944/");
     }
 
     @Test

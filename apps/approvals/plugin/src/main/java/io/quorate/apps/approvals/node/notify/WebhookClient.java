@@ -125,7 +125,7 @@ public final class WebhookClient {
 
     private AddressRace.Winner<Socket> connect(HttpRoute route, CompletableFuture<Boolean> answered)
             throws IOException, InterruptedException {
-        InetSocketAddress first = route.resolve();
+        InetSocketAddress first = route.firstHop();
         try {
             CompletableFuture<AddressRace.Winner<Socket>> connecting =
                     race.connect(resolver.resolve(first.getHostString(), first.getPort()), ConnectAttempt.ofSocket((int)

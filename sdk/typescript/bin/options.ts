@@ -74,8 +74,8 @@ export interface Options {
   genesis: Genesis;
   /** Empty if the file is an exported log. */
   receipt: Uint8Array;
-  /** The path of an exported log, which may be too large to hold. */
-  exportedLog?: string;
+  /** An exported log, which may be too large to hold. */
+  exportedLog?: AsyncIterable<Uint8Array>;
   pin?: Pin;
   json: boolean;
   range?: RangeDemand;
@@ -143,11 +143,14 @@ export async function readOptions(args: string[]): Promise<Options | undefined> 
   if (needless) throw new Error(`--${needless} requires --policy`);
   checkQuestion(given);
   const [range, subject, expected] = [await readRangeDemand(given), readClaimSubject(given), given.expect];
-  const genesis = await explained(`--chain ${chain}`, async () => parseGenesis(await read(chain, 8 * MIB)));
+  const genesis = await explained(`--chain ${chain}`, async () =>
+    parseGenesis(await read(createReadStream(chain), 8 * MIB)),
+  );
   const pin = trusted === undefined ? undefined : await explained("--trusted", () => parsePin(trusted));
   const file = positionals[0]!;
-  const exportedLog = policy === undefined && (await explained(file, () => isExportedLog(file))) ? file : undefined;
-  const receipt = exportedLog ? new Uint8Array() : await explained(file, () => read(file, 10 * MIB));
+  const { isExportedLog, chunks } = await explained(file, () => open(file));
+  const exportedLog = policy === undefined && isExportedLog ? chunks : undefined;
+  const receipt = exportedLog ? new Uint8Array() : await explained(file, () => read(chunks, 10 * MIB));
   const options = { genesis, receipt, exportedLog, pin, range, subject, expected, json: given.json ?? false };
   if (policy === undefined || request === undefined) return options;
 
@@ -250,17 +253,26 @@ async function explained<T>(what: string, action: () => T | Promise<T>): Promise
   }
 }
 
-/** A pipe can be read only once, so only a regular file is looked at. */
-async function isExportedLog(file: string): Promise<boolean> {
-  if (!statSync(file).isFile()) return false;
-  for await (const start of createReadStream(file, { end: EXPORT_LINE.length - 1 })) return equal(start, EXPORT_LINE);
-  return false;
+/** A pipe can be read only once, so the chunks begin with those that were looked at. */
+async function open(file: string): Promise<{ isExportedLog: boolean; chunks: AsyncIterable<Uint8Array> }> {
+  const rest: AsyncIterableIterator<Uint8Array> = createReadStream(file)[Symbol.asyncIterator]();
+  let start = Buffer.alloc(0);
+  while (start.length < EXPORT_LINE.length) {
+    const next = await rest.next();
+    if (next.done) break;
+    start = Buffer.concat([start, next.value]);
+  }
+  async function* chunks() {
+    yield start;
+    yield* rest;
+  }
+  return { isExportedLog: equal(start.subarray(0, EXPORT_LINE.length), EXPORT_LINE), chunks: chunks() };
 }
 
-async function read(file: string, maxBytes: number): Promise<Uint8Array> {
+async function read(file: AsyncIterable<Uint8Array>, maxBytes: number): Promise<Uint8Array> {
   const chunks = [];
   let length = 0;
-  for await (const chunk of createReadStream(file)) {
+  for await (const chunk of file) {
     length += chunk.length;
     if (length > maxBytes) throw new Error(`it has more than ${maxBytes} bytes`);
     chunks.push(chunk);

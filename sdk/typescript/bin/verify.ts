@@ -1,6 +1,5 @@
 #!/usr/bin/env node
 // The offline verifier. The build bundles it into dist/quorate-verify.mjs.
-import { createReadStream } from "node:fs";
 import {
   Choice,
   ReceiptRefusedError,
@@ -64,14 +63,14 @@ function checkReceipt({ genesis, receipt, pin, range: demand, subject, expected 
 }
 
 /** Prints each entry once it is proven, so the verdict comes last. */
-async function checkExportedLog(options: Options, file: string): Promise<Report> {
+async function checkExportedLog(options: Options, file: AsyncIterable<Uint8Array>): Promise<Report> {
   const { genesis, pin, range: demand, subject, expected, json } = options;
   // Otherwise the file's author could choose a question that is easier to answer.
   if (subject || expected !== undefined) {
     throw new ReceiptRefusedError("form", "this is an exported log, which cannot answer what the options ask");
   }
   const onEntry = (entry: LogEntry) => console.log(printable(json ? stringifyJson(entryJson(entry)) : entryRow(entry)));
-  const { block, ...whole } = await verifyExport(genesis, createReadStream(file), { log: demand?.log, pin, onEntry });
+  const { block, ...whole } = await verifyExport(genesis, file, { log: demand?.log, pin, onEntry });
   const statement = `${exportText(whole, demand)}; that includes all that it had ${asOf(block)}`;
   return {
     status: 0,

@@ -236,6 +236,8 @@ test("an exported log is printed entry by entry, and its verdict comes last", ()
     return `${status} ${stdout}`;
   };
   assert.match(verifyExport("two receipts"), /^0 .*one\n.*two\n.*three\nproven: entries 1 to 3 of log "alice\/orders"/);
+  const piped = `cat "$1" | "$0" dist/quorate-verify.mjs /dev/stdin --chain ${VECTORS}/genesis/log-v2.json`;
+  assert.equal(spawnSync("sh", ["-c", piped, process.execPath, join(root, "export")]).status, 0);
   assert.match(verifyExport("the end is missing"), /^1 .*\nREFUSED at check export: the file ends before entry 3/s);
   assert.match(verifyExport("two receipts", "--log", "alice/orders", "--to", "4"), /^1 .*lacks entry 4/s);
 });

@@ -8,7 +8,8 @@ import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Receipt;
-import java.nio.file.Path;
+import java.io.BufferedInputStream;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -50,9 +51,11 @@ public interface ReceiptCheck {
     /**
      * If the file has a format of this application and is not a single receipt, verifies it, and prints the answer.
      *
+     * @param file may be a pipe. To go on, {@linkplain BufferedInputStream#reset reset} it to its beginning
      * @return the exit status; empty to go on
      */
-    default OptionalInt judgeFile(Path file, Optional<TrustedBlock> trusted, ReceiptReport report) {
+    default OptionalInt judgeFile(BufferedInputStream file, Optional<TrustedBlock> trusted, ReceiptReport report)
+            throws IOException {
         return OptionalInt.empty();
     }
 

@@ -14,10 +14,13 @@ import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
+import java.io.BufferedInputStream;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -126,16 +129,20 @@ public final class VerifyCommand implements Callable<Integer> {
                 return status.getAsInt();
             }
         }
-        // Options decide before the file's format does, or its author could choose a question that is easier to answer.
-        for (ReceiptCheck check : checks) {
-            boolean mayAnswer = expected.isEmpty() && asking.orElse(check).equals(check);
-            OptionalInt status =
-                    mayAnswer ? check.judgeFile(file.orElseThrow(), trustedBlock, report) : OptionalInt.empty();
-            if (status.isPresent()) {
-                return status.getAsInt();
+        byte[] content;
+        try (BufferedInputStream in = open(file.orElseThrow())) {
+            // Options decide before the file's format does, or its author could choose an easier question.
+            for (ReceiptCheck check : checks) {
+                boolean mayAnswer = expected.isEmpty() && asking.orElse(check).equals(check);
+                OptionalInt status = mayAnswer ? check.judgeFile(in, trustedBlock, report) : OptionalInt.empty();
+                if (status.isPresent()) {
+                    return status.getAsInt();
+                }
             }
+            content = SmallFile.read(in, file.orElseThrow().toString(), Receipt.MAX_BYTES_WITH_PARTS);
+        } catch (IOException e) {
+            throw unreadable(file.orElseThrow(), e);
         }
-        byte[] content = bytes(file.orElseThrow());
         if (BlockReceipt.begins(content)) {
             if (asking.isPresent()) {
                 throw OperatorException.failure("the file is at most the receipt of a block, which cannot answer "
@@ -190,10 +197,21 @@ public final class VerifyCommand implements Callable<Integer> {
     private static byte[] bytes(Path file) {
         try {
             return SmallFile.read(file, Receipt.MAX_BYTES_WITH_PARTS);
-        } catch (NoSuchFileException e) {
-            throw OperatorException.usage("no such file: " + file);
         } catch (IOException e) {
-            throw OperatorException.usage("cannot read " + file + ": " + FileErrors.reason(e));
+            throw unreadable(file, e);
         }
+    }
+
+    /** The buffer asks its stream how much is available, which in Java 17 only a FileInputStream can say of a pipe. */
+    private static BufferedInputStream open(Path file) throws IOException {
+        boolean isPipe = Files.readAttributes(file, BasicFileAttributes.class).isOther();
+        return new BufferedInputStream(isPipe ? new FileInputStream(file.toFile()) : Files.newInputStream(file));
+    }
+
+    private static OperatorException unreadable(Path file, IOException cause) {
+        return OperatorException.usage(
+                cause instanceof NoSuchFileException
+                        ? "no such file: " + file
+                        : "cannot read " + file + ": " + FileErrors.reason(cause));
     }
 }

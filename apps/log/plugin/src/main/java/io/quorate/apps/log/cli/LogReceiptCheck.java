@@ -12,15 +12,12 @@ import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.DataStreams;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.log.LogNames;
-import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.TrustedBlock;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -73,18 +70,15 @@ final class LogReceiptCheck implements ReceiptCheck {
     }
 
     @Override
-    public OptionalInt judgeFile(Path file, Optional<TrustedBlock> trusted, ReceiptReport report) {
-        // A pipe can be read only once, and the command itself reports a missing file.
-        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
-            return OptionalInt.empty();
+    public OptionalInt judgeFile(BufferedInputStream file, Optional<TrustedBlock> trusted, ReceiptReport report)
+            throws IOException {
+        file.mark(1 << 10);
+        DataInputStream in = new DataInputStream(file);
+        if (ExportFile.begins(in)) {
+            return OptionalInt.of(new ExportCheck(trusted, report, this::unmetDemand).run(in));
         }
-        try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
-            return ExportFile.begins(in)
-                    ? OptionalInt.of(new ExportCheck(trusted, report, this::unmetDemand).run(in))
-                    : OptionalInt.empty();
-        } catch (IOException e) {
-            throw OperatorException.usage("cannot read " + file + ": " + FileErrors.reason(e));
-        }
+        file.reset();
+        return OptionalInt.empty();
     }
 
     @Override

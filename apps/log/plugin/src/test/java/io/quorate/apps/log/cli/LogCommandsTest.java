@@ -482,7 +482,7 @@ class LogCommandsTest {
     }
 
     @Test
-    void anExportProvesAWholeLogAndNoPartOfItDoes() throws IOException {
+    void anExportProvesAWholeLogAndNoPartOfItDoes() throws Exception {
         String line = "x".repeat(LogCalls.MAX_DATA_BYTES) + "\n";
         pipe("log append big --lines", line.repeat(40).getBytes(UTF_8), false);
 
@@ -490,6 +490,14 @@ class LogCommandsTest {
 
         assertThat(run(0, "verify DIR/big CHAIN --log alice/big --from 1 --to 40"))
                 .contains("proven: entries 1 to 40");
+        String pipe = directory.resolve("pipe").toString();
+        assertThat(new ProcessBuilder("mkfifo", pipe).start().waitFor()).isZero();
+        Process writer = new ProcessBuilder("cp", directory.resolve("big").toString(), pipe).start();
+        try {
+            assertThat(run(0, "verify DIR/pipe CHAIN")).contains("proven: entries 1 to 40");
+        } finally {
+            writer.destroy();
+        }
         assertThat(run(1, "log export big --out DIR/big")).contains("exists");
         assertThat(refusal("DIR/big --log alice/big --to 41")).contains("lacks entry 41");
         assertThat(refusal("DIR/big --log alice/small")).contains("not of alice/small");

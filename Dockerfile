@@ -4,23 +4,23 @@
 #
 #   docker build -t quorate --build-arg COMMIT=$(git rev-parse --short=10 HEAD) .
 
-FROM debian:bookworm-slim AS build
+FROM debian:trixie-slim AS build
 # The packages' alternatives link manual pages into this directory, which the slim image lacks.
 RUN mkdir -p /usr/share/man/man1 \
  && apt-get update \
- && apt-get install -y --no-install-recommends openjdk-17-jdk-headless maven ca-certificates \
+ && apt-get install -y --no-install-recommends openjdk-25-jdk-headless ca-certificates curl unzip \
  && rm -rf /var/lib/apt/lists/*
 
 # Quorate and its libraries need Java SE, and these for direct memory, TLS, socket options and the metrics of the process.
-ARG NODE_MODULES=java.se,jdk.unsupported,jdk.crypto.ec,jdk.net,jdk.management
-# These provide character sets, locales, random generators and a file system behind the interfaces of Java SE. Without
+ARG NODE_MODULES=java.se,jdk.unsupported,jdk.net,jdk.management
+# These provide character sets, locales and a file system behind the interfaces of Java SE. Without
 # them, a chain's module could compute other results in this image than on the other nodes.
-ARG PROVIDER_MODULES=jdk.charsets,jdk.localedata,jdk.random,jdk.zipfs
+ARG PROVIDER_MODULES=jdk.charsets,jdk.localedata,jdk.zipfs
 # For operators: jcmd, flight recordings and remote JMX.
 ARG TOOL_MODULES=jdk.jcmd,jdk.jfr,jdk.management.agent
 # jlink copies the certificate authorities that the JDK was built with. Debian's current ones replace them.
 RUN jlink --add-modules "$NODE_MODULES,$PROVIDER_MODULES,$TOOL_MODULES" \
-      --compress=2 --no-header-files --no-man-pages --output /opt/java \
+      --compress=zip-6 --no-header-files --no-man-pages --output /opt/java \
  && cp /etc/ssl/certs/java/cacerts /opt/java/lib/security/cacerts \
  && /opt/java/bin/java -Xshare:dump >/dev/null
 
@@ -30,10 +30,10 @@ COPY . .
 ARG COMMIT=unknown
 # No tests, gates or Debian package: the image is built from sources that have passed them.
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
-    mvn -B -ntp -pl dist -am -Dquick -Djdeb.skip "-Dgit.commit.id.abbrev=$COMMIT" pre-integration-test \
+    ./mvnw -B -ntp -pl dist -am -Dquick -Djdeb.skip "-Dgit.commit.id.abbrev=$COMMIT" pre-integration-test \
  && mv dist/target/quick/quorate-*/quorate-* /opt/quorate
 
-FROM debian:bookworm-slim
+FROM debian:trixie-slim
 # curl is for health checks. Every user may enter the working directory, because docker run --user can name any.
 RUN apt-get update \
  && apt-get install -y --no-install-recommends curl \

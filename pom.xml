@@ -28,7 +28,7 @@
     <module>dist</module>
   </modules>
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2027-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- The default tier of tests. The profiles full and nightly are the others: testing.md, Tiers. -->
@@ -56,7 +56,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
-    <errorprone.version>2.42.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-format.version>2.103.0</palantir-format.version>
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -540,16 +540,14 @@
         <plugin>
           <groupId>io.github.git-commit-id</groupId>
           <artifactId>git-commit-id-maven-plugin</artifactId>
-          <!-- The newest for Maven 3.8. -->
-          <version>9.2.0</version>
+          <version>10.1.1</version>
         </plugin>
         <plugin>
-          <!-- 3.10.3 is the newest for Maven 3.8. -->
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
           <configuration>
-            <protocVersion>${protobuf.version}</protocVersion>
+            <protoc>${protobuf.version}</protoc>
             <sourceDirectories>
               <sourceDirectory>${project.basedir}/src/main/proto</sourceDirectory>
             </sourceDirectories>
@@ -579,11 +577,11 @@
           <artifactId>cyclonedx-maven-plugin</artifactId>
           <version>2.9.3</version>
         </plugin>
-        <!-- These two are for scripts/dependencies; 2.23 is the newest for Maven 3.8. -->
+        <!-- These two are for scripts/dependencies. -->
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>versions-maven-plugin</artifactId>
-          <version>2.23.0</version>
+          <version>2.26.1</version>
           <configuration>
             <ignoredVersions>.*(-alpha|-beta|-rc|-RC|-M\d|-jdk5).*</ignoredVersions>
           </configuration>
@@ -635,7 +633,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <id>sources</id>
@@ -681,14 +679,14 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- Two test classes at a time: many wait for processes and sockets. -->
             <forkCount>2</forkCount>
             <!-- The names of packages with slow tests come late: they start first, so that none is left at the end. -->
             <runOrder>reversealphabetical</runOrder>
             <!-- Most classes end before optimized code pays: without it they take a third less CPU time. -->
-            <argLine>@{argLine} -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+            <argLine>@{argLine} --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
             <!-- Records the CPU time of each class. A build that leaves out this module records nothing. -->
             <additionalClasspathElements>
               <element>${maven.multiModuleProjectDirectory}/tests/cpu-time/target/classes</element>
@@ -713,7 +711,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-invoker-plugin</artifactId>
-          <version>3.10.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -770,7 +768,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.7.0</version>
+            <version>3.8.0</version>
             <executions>
               <execution>
                 <id>enforce</id>
@@ -780,10 +778,12 @@
                 <configuration>
                   <rules>
                     <requireMavenVersion>
-                      <version>[3.8.7,)</version>
+                      <version>[3.10,)</version>
+                      <message>Quorate needs Maven 3.10 or newer: run ./mvnw, which downloads it.</message>
                     </requireMavenVersion>
                     <requireJavaVersion>
-                      <version>[17,)</version>
+                      <version>[25,)</version>
+                      <message>Quorate needs Java 25 or newer: install openjdk-25-jdk-headless, or set JAVA_HOME.</message>
                     </requireJavaVersion>
                     <requirePluginVersions/>
                     <dependencyConvergence/>

@@ -10,24 +10,8 @@ updates:
     # CONTRIBUTING.md, Keeping dependencies up to date, says why these stay at old versions.
     ignore:
       - dependency-name: "io.quorate:*"
-      - dependency-name: "com.google.errorprone:*"
-        versions: ["[2.43,)"]
       - dependency-name: "com.google.protobuf:*"
         versions: ["[4.37,)"]
-      - dependency-name: "io.github.ascopes:protobuf-maven-plugin"
-        versions: ["[4,)"]
-      - dependency-name: "org.codehaus.mojo:versions-maven-plugin"
-        versions: ["[2.24,)"]
-      - dependency-name: "io.github.git-commit-id:git-commit-id-maven-plugin"
-        versions: ["[9.3,)"]
-      - dependency-name: "org.apache.maven.plugins:maven-enforcer-plugin"
-        versions: ["[3.8,)"]
-      - dependency-name: "org.apache.maven.plugins:maven-invoker-plugin"
-        versions: ["[3.11,)"]
-      - dependency-name: "org.apache.maven.plugins:maven-source-plugin"
-        versions: ["[3.5,)"]
-      - dependency-name: "org.apache.maven.plugins:maven-surefire-plugin"
-        versions: ["[3.7,)"]
       - dependency-name: "org.junit*"
         versions: ["[6,)"]
 

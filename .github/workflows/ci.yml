@@ -17,7 +17,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 95
     container:
-      image: python:3.15-bookworm
+      image: python:3.15-trixie
       # Some tests create network namespaces and mounts; the init process reaps the nodes that tests kill.
       options: --privileged --init
     steps:
@@ -35,21 +35,6 @@ jobs:
         with:
           name: test-reports
           path: '**/target/surefire-reports'
-
-  newest-java:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 30
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          # The newest release with long-term support.
-          java-version: 25
-          cache: maven
-      - run: mvn -B -ntp verify
 
   image:
     runs-on: ubuntu-24.04
@@ -86,9 +71,9 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
-      - run: mvn -B -ntp verify -Pcoverage
+      - run: ./mvnw -B -ntp verify -Pcoverage
       - uses: actions/upload-artifact@v4
         with:
           name: coverage

@@ -13,7 +13,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 95
     container:
-      image: python:3.15-bookworm
+      image: python:3.15-trixie
       # Some tests create network namespaces and mounts; the init process reaps the nodes that tests kill.
       options: --privileged --init
     steps:
@@ -63,7 +63,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - run: ${{ matrix.command }}
       - if: failure()

@@ -32,7 +32,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - name: Install Quorate
         run: bash .quorate/install.sh
       # Put your own build here. If it is reproducible, approvers can compare the digest with that of their own build.
@@ -74,7 +74,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - name: Install Quorate
         run: bash .quorate/install.sh
       - uses: actions/download-artifact@v4

@@ -162,7 +162,7 @@
               <groups>(${groups}) &amp; simulation &amp; !planted</groups>
               <forkCount>1</forkCount>
               <!-- With less inlining, the optimizing compiler is done sooner. -->
-              <argLine>@{argLine} -XX:+UseParallelGC -XX:MaxInlineLevel=6 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000</argLine>
+              <argLine>@{argLine} --enable-native-access=ALL-UNNAMED -XX:+UseParallelGC -XX:MaxInlineLevel=6 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000</argLine>
               <!-- For any other order, Surefire gives JUnit an order of methods, which then run one at a time. -->
               <runOrder>filesystem</runOrder>
               <systemPropertyVariables>

@@ -38,7 +38,7 @@ final class UnexpectedFailure {
         }
         if (cause instanceof LinkageError) {
             return Optional.of("a class is missing or incompatible (" + cause
-                    + "): reinstall Quorate, and use a full Java 17 runtime or newer");
+                    + "): reinstall Quorate, and use a full Java 25 runtime or newer");
         }
         return Optional.empty();
     }

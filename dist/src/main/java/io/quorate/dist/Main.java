@@ -12,7 +12,6 @@ public final class Main {
 
     /** Runs the command line, and exits with its exit status. */
     public static void main(String[] args) {
-        setHomeFromEnvironment();
         if (isNode(args) || isSigner(args)) {
             // Installed first, to handle a stop during startup. By default the JVM would exit with 143 or 130.
             Runnable stop = () -> System.exit(0);
@@ -58,13 +57,5 @@ public final class Main {
         thread.setDaemon(true);
         thread.setUncaughtExceptionHandler((ended, failure) -> {}); // the command reports it if it needs the library
         thread.start();
-    }
-
-    /** Java 17 ignores HOME, and sets user.home to "?" if /etc/passwd lacks the user, as in many containers. */
-    private static void setHomeFromEnvironment() {
-        String home = System.getenv("HOME");
-        if ("?".equals(System.getProperty("user.home")) && home != null) {
-            System.setProperty("user.home", home);
-        }
     }
 }

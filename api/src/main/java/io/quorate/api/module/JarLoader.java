@@ -121,6 +121,7 @@ final class JarLoader extends ClassLoader {
     }
 
     @Override
+    @SuppressWarnings("deprecation") // URL.of would escape the name, and modules can see a URL's text
     protected @Nullable URL findResource(String name) {
         byte[] bytes = entries.get(name);
         try {

@@ -91,7 +91,7 @@ class DistributionTest {
                 "--chdir=" + home,
                 "PATH=/usr/bin:/bin",
                 "JAVA_HOME=" + System.getProperty("java.home"),
-                "QUORATE_CLIENT_JAVA_OPTS=--limit-modules java.se,jdk.unsupported,jdk.crypto.ec",
+                "QUORATE_CLIENT_JAVA_OPTS=--limit-modules java.se,jdk.unsupported",
                 "bin/quorate",
                 "verify",
                 "decision.receipt",

@@ -38,7 +38,7 @@ class LauncherTest {
                 Files.createDirectory(bin.resolveSibling("config")).resolve("jvm.options"));
         Files.createFile(home.resolve("dist-1.jar"));
         Path java = Files.createDirectories(home.resolve("java"));
-        Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
+        Files.writeString(java.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
         Files.createDirectory(java.resolve("bin"));
         program(java.resolve("bin/java"), "echo \"$@\"");
     }
@@ -106,7 +106,7 @@ class LauncherTest {
     @Test
     void aClassArchiveIsUsedUntilTheJarIsReplacedEvenByOneWithTheSameTime() throws Exception {
         Path jar = Files.setLastModifiedTime(home.resolve("dist-1.jar"), FileTime.from(Instant.EPOCH));
-        Files.writeString(home.resolve("classes-17.0.1.jsa"), "classes");
+        Files.writeString(home.resolve("classes-25.0.1.jsa"), "classes");
         assertThat(launch("node").out()).contains("SharedArchiveFile");
 
         Files.setLastModifiedTime(Files.writeString(jar, "another build"), FileTime.from(Instant.EPOCH));
@@ -117,7 +117,7 @@ class LauncherTest {
     void theFirstNodeOfABuildCreatesTheClassArchiveAndAShortCommandDoesNot() throws Exception {
         program(
                 home.resolve("bin/class-archive"),
-                "cd ${0%/*}/.. && echo run >>runs && echo classes >classes-17.0.1.jsa");
+                "cd ${0%/*}/.. && echo run >>runs && echo classes >classes-25.0.1.jsa");
 
         assertThat(launchAndAwaitArchive("status")).contains("Main status");
         assertThat(home.resolve("runs")).doesNotExist();
@@ -517,7 +517,7 @@ class LauncherTest {
         Files.delete(home.resolve("java/release"));
         program(home.resolve("java/bin/java"), "echo 'openjdk version \"1.8.0_392\"' >&2");
 
-        assertThat(launch("status").err()).hasLineCount(1).contains("is Java 8, and 17 or newer is needed");
+        assertThat(launch("status").err()).hasLineCount(1).contains("is Java 8, and 25 or newer is needed");
     }
 
     /** The other tests use this machine's {@code /bin/sh}. */
@@ -525,7 +525,7 @@ class LauncherTest {
     @ValueSource(strings = {"dash", "bash", "busybox"})
     void theScriptsNeedOnlyAPosixShellAndTheProgramsOfBusyBox(String shell) throws Exception {
         useBusyBoxWith(shell);
-        Files.writeString(home.resolve("classes-17.0.1.jsa"), "classes");
+        Files.writeString(home.resolve("classes-25.0.1.jsa"), "classes");
 
         shortCommandsGetTheOptionsOfAClient("--version");
         Programs.Ran node = launch("node");

@@ -96,13 +96,8 @@ public final class ChildJava {
                 List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-Xms64m", "-Xmx256m"));
         // Classes that our own compiler made need no verification.
         options.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
-        // As in config/jvm.options: newer releases of Java would warn on standard error, which tests read.
-        if (Runtime.version().feature() >= 22) {
-            options.add("--enable-native-access=ALL-UNNAMED");
-        }
-        if (Runtime.version().feature() >= 23) {
-            options.add("--sun-misc-unsafe-memory-access=allow");
-        }
+        // As in config/jvm.options: Java would warn on standard error, which tests read.
+        options.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
         // On the class path, Java would check the signature of this large jar at each start.
         LIBRARIES.stream()
                 .filter(jar -> jar.getFileName().toString().startsWith("bcprov"))

@@ -159,7 +159,7 @@ class PostQuantumTest {
                 List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
-                        "--limit-modules=java.se,jdk.unsupported,jdk.crypto.ec",
+                        "--limit-modules=java.se,jdk.unsupported",
                         "--class-path=" + System.getProperty("java.class.path"),
                         "io.quorate.dist.Main",
                         "verify",

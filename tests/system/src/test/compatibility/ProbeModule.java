@@ -4,6 +4,8 @@ import com.google.protobuf.Message;
 import com.google.protobuf.StringValue;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.module.Failure;
+import io.quorate.chain.module.FailureReason;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.Store;
@@ -96,6 +98,12 @@ public abstract class ProbeModule implements ChainModule<StringValue, StringValu
             case "scan" -> context.scanPrefix(table, "k2", 50).forEach(entry -> result.append(entry.getKey()));
             case "charge" -> context.chargeWork(count);
             case "return" -> result.append("r".repeat(count));
+            case "describe" -> {
+                String detail = Character.toString(count);
+                String message = FailureReason.of("PROBE", "<{}>").reject(detail).getMessage();
+                context.put(table, "described", StringValue.of(message));
+                result.append(new Failure("PROBE", 0, List.of(detail)).printableDetails());
+            }
             case "context" ->
                 result.append(List.of(
                         context.member(),

@@ -6,7 +6,6 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Why a transaction failed: the decoded form of a {@link TransactionResult.Failed}. Immutable.
@@ -17,7 +16,6 @@ import java.util.regex.Pattern;
 public record Failure(String code, int variant, List<Object> details) {
     private static final int MAX_DETAILS = 8;
     private static final int MAX_NAME_CHARACTERS = 128;
-    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
     /**
      * Copies the list.
@@ -103,11 +101,7 @@ public record Failure(String code, int variant, List<Object> details) {
     /** The details as text without control characters. */
     public List<String> printableDetails() {
         return details.stream()
-                .map(detail -> detail instanceof PublicKey account ? account.toHex() : printable(detail.toString()))
+                .map(detail -> detail instanceof PublicKey account ? account.toHex() : Unicode13Text.printable(detail.toString()))
                 .toList();
-    }
-
-    static String printable(String text) {
-        return UNPRINTABLE.matcher(text).replaceAll("?");
     }
 }

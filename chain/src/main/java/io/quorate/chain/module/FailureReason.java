@@ -64,6 +64,6 @@ public record FailureReason(String code, int variant, String template) {
         for (int at = 1; at < parts.length; at++) {
             message.append(details.hasNext() ? details.next() : "?").append(parts[at]);
         }
-        return Failure.printable(message.toString());
+        return Unicode13Text.printable(message.toString());
     }
 }

@@ -19,7 +19,8 @@ final class CorpusRecorder {
             Map.entry("attestations", AttestationScript::record),
             Map.entry("later-log-calls", LogTermsScript::recordRefusals),
             Map.entry("log-terms", LogTermsScript::record),
-            Map.entry("jars", JarsScript::record));
+            Map.entry("jars", JarsScript::record),
+            Map.entry("text", JarsScript::recordText));
 
     private interface Script {
         void record(ChainRecording chain) throws IOException;

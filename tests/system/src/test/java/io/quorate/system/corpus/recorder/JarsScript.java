@@ -41,6 +41,14 @@ record JarsScript(ChainRecording chain, ModuleJar probe) {
         script.limits();
     }
 
+    /** A module stores the words of a failure, with characters that Unicode has added up to its version 16, and with some that it never prints. */
+    static void recordText(ChainRecording chain) throws IOException {
+        chain.start(chain.genesis());
+        new JarsScript(chain, chain.jar("probe")).upgrade("probe", 1);
+        Stream.of(0xA, 0xE4, 0x200B, 0x2028, 0x20C0, 0xD800, 0xE000, 0x1F977, 0x1FAE0, 0x1FAE8, 0x1FAE9, 0x2EBF0, 0x10FFFF)
+                .forEach(character -> chain.send(OK, "a", call("describe " + character)));
+    }
+
     private void escrow() {
         chain.register("c/judge");
         String hold = "hold { id: 'a/%s' decision: 'a/%1$s' payee: 'b' amount: %d electors: 'c/judge' }";

@@ -64,19 +64,22 @@ final class SimulationJson {
                     .put("skip", ballot.skip());
         }
         Result result = roundSummary.result();
-        if (result instanceof Result.Decided decided) {
+        switch (result) {
+case Result.Decided decided -> {
             node.put("result", "decided").put("value", decided.value());
             node.put("votesFor", decided.votes()).put("powerFor", decided.power());
             node.put("messageDelays", decided.delays()).put("micros", decided.micros());
-        } else if (result instanceof Result.DecidedLater later) {
+        }
+case Result.DecidedLater later -> {
             node.put("result", "decided later").put("value", later.value());
             node.put("votesFor", later.votes()).put("powerFor", later.power());
-        } else if (result instanceof Result.Skipped skipped) {
+        }
+case Result.Skipped skipped -> {
             node.put("result", "skipped");
             node.put("votesFor", skipped.votes()).put("powerFor", skipped.power());
-        } else {
-            node.put("result", "open");
         }
+default -> node.put("result", "open");
+}
         node.set("detected", suspects(roundSummary.detected()));
         return node;
     }

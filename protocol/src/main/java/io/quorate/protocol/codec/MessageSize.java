@@ -22,32 +22,23 @@ public final class MessageSize {
     /** Returns the estimate in bytes. Statuses, requests, evidence and signing histories count as an envelope only. */
     public static long of(Message message) {
         return ENVELOPE_BYTES
-                + switch (message.kind()) {
-                    case PROPOSAL -> {
-                        Message.ProposalMessage sent = (Message.ProposalMessage) message;
-                        yield of(sent.proposal().block(), sent.entry())
+                + switch (message) {
+case Message.ProposalMessage sent -> of(sent.proposal().block(), sent.entry())
                                 + sent.proposal().vote().signature().length();
-                    }
-                    case BLOCK_RESPONSE -> {
-                        Message.BlockResponse response = (Message.BlockResponse) message;
-                        yield of(response.block(), response.finalization());
-                    }
-                    case COMPACT_PROPOSAL -> {
-                        Message.CompactProposal sent = (Message.CompactProposal) message;
-                        yield BlockHeader.BYTES
+case Message.BlockResponse response -> of(response.block(), response.finalization());
+case Message.CompactProposal sent -> BlockHeader.BYTES
                                 + (long) sent.names().size() * (Hash.SIZE + FIELD_BYTES)
                                 + sent.vote().signature().length()
                                 + sent.entry().map(MessageSize::of).orElse(0L);
-                    }
-                    case BLOCK_TRANSACTIONS -> of(((Message.BlockTransactions) message).transactions());
-                    case BLOCK_REQUEST ->
-                        ((Message.BlockRequest) message).positions().length();
-                    case VOTE ->
-                        ((Message.VoteMessage) message).vote().signature().length();
-                    case CERTIFICATE -> of(((Message.CertificateMessage) message).certificate());
-                    case TRANSACTIONS -> of(((Message.TransactionsMessage) message).transactions());
-                    case SNAPSHOT -> ((Message.SnapshotMessage) message).content().length;
-                    case STATUS, VOTE_REQUEST, RANGE_REQUEST, EVIDENCE, HISTORY_REQUEST, HISTORY_RESPONSE -> 0;
+case Message.BlockTransactions answer -> of(answer.transactions());
+case Message.BlockRequest request ->
+                        request.positions().length();
+case Message.VoteMessage sent ->
+                        sent.vote().signature().length();
+case Message.CertificateMessage sent -> of(sent.certificate());
+case Message.TransactionsMessage sent -> of(sent.transactions());
+case Message.SnapshotMessage snapshot -> snapshot.content().length;
+case Message.StatusMessage _, Message.VoteRequest _, Message.RangeRequest _, Message.EvidenceMessage _, Message.HistoryRequest _, Message.HistoryResponse _ -> 0;
                 };
     }
 

@@ -29,13 +29,14 @@ final class ReceiptForm {
                         .setSet(ToWire.validatorSet(checkpoint.set()))));
         wire.addAllSteps(toWire(receipt.steps()).getStepsList());
         receipt.descent().forEach(header -> wire.addDescent(bytes(header)));
-        if (receipt.claim() instanceof Receipt.Entry entry) {
-            wire.setEntry(entry(entry));
-        } else if (receipt.claim() instanceof Receipt.Entries several) {
+        switch (receipt.claim()) {
+case Receipt.Entry entry -> wire.setEntry(entry(entry));
+case Receipt.Entries several -> {
             several.entries().forEach(entry -> wire.getEntriesBuilder().addEntries(entry(entry)));
             several.predecessors()
                     .forEach(value -> wire.getEntriesBuilder().addPredecessors(ByteString.copyFrom(value)));
-        } else if (receipt.claim() instanceof Receipt.Execution execution) {
+        }
+case Receipt.Execution execution -> {
             wire.setExecution(Wire.ExecutionClaim.newBuilder()
                     .setResult(ByteString.copyFrom(execution.result().toBytes()))
                     .setIndex(execution.index())
@@ -45,9 +46,9 @@ final class ReceiptForm {
             execution
                     .content()
                     .ifPresent(content -> wire.getExecutionBuilder().setContent(ByteString.copyFrom(content.bytes())));
-        } else if (receipt.claim() instanceof Receipt.Unexecuted unexecuted) {
-            wire.setUnexecuted(unexecuted(unexecuted));
         }
+case Receipt.Unexecuted unexecuted -> wire.setUnexecuted(unexecuted(unexecuted));
+}
         return wire;
     }
 

@@ -45,26 +45,22 @@ final class SnapshotCodec {
 
     static byte[] encode(SnapshotContent content) {
         Snapshot.Builder wire = Snapshot.newBuilder();
-        if (content instanceof Query query) {
-            wire.setQuery(Snapshot.Query.newBuilder()
+        switch (content) {
+case Query query -> wire.setQuery(Snapshot.Query.newBuilder()
                     .setHead(query.head().number())
                     .setEpoch(query.epoch().number())
                     .setTrusted(query.trusted().number())
                     .setStaged(query.staged().number())
                     .setBootstrap(query.bootstrap()));
-        } else if (content instanceof Reply reply) {
-            wire.setReply(toWire(reply));
-        } else if (content instanceof Request request) {
-            wire.setRequest(Snapshot.Request.newBuilder()
+case Reply reply -> wire.setReply(toWire(reply));
+case Request request -> wire.setRequest(Snapshot.Request.newBuilder()
                     .setHeight(request.height().number())
                     .setStart(ToWire.shared(request.from()))
                     .setEnd(ToWire.shared(request.to())));
-        } else if (content instanceof Part part) {
-            wire.setPart(toWire(part));
-        } else if (content instanceof None none) {
-            wire.setNone(
+case Part part -> wire.setPart(toWire(part));
+case None none -> wire.setNone(
                     Snapshot.Unavailable.newBuilder().setHeight(none.height().number()));
-        }
+}
         return wire.build().toByteArray();
     }
 

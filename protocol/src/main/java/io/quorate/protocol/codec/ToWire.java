@@ -119,16 +119,14 @@ final class ToWire {
 
     static Wire.Evidence evidence(Evidence evidence) {
         Wire.Evidence.Builder wire = Wire.Evidence.newBuilder();
-        if (evidence instanceof Evidence.ConflictingVotes votes) {
-            wire.setConflictingVotes(Wire.ConflictingVotes.newBuilder()
+        switch (evidence) {
+case Evidence.ConflictingVotes votes -> wire.setConflictingVotes(Wire.ConflictingVotes.newBuilder()
                     .setFirst(vote(votes.first()))
                     .setSecond(vote(votes.second())));
-        } else if (evidence instanceof Evidence.InvalidHeader header) {
-            wire.setInvalidHeader(Wire.InvalidHeader.newBuilder()
+case Evidence.InvalidHeader header -> wire.setInvalidHeader(Wire.InvalidHeader.newBuilder()
                     .setVote(vote(header.vote()))
                     .setHeader(shared(header.header().toBytes())));
-        } else if (evidence instanceof Evidence.InvalidTransaction transaction) {
-            wire.setInvalidTransaction(Wire.InvalidTransaction.newBuilder()
+case Evidence.InvalidTransaction transaction -> wire.setInvalidTransaction(Wire.InvalidTransaction.newBuilder()
                     .setVote(vote(transaction.vote()))
                     .setHeader(shared(transaction.header().toBytes()))
                     .setIndex(transaction.path().index())
@@ -136,11 +134,10 @@ final class ToWire {
                             .map(sibling -> shared(sibling.toBytes()))
                             .toList())
                     .setTransaction(shared(transaction.transaction().bytes())));
-        } else if (evidence instanceof Evidence.ConflictingCertificates certificates) {
-            wire.setConflictingCertificates(Wire.ConflictingCertificates.newBuilder()
+case Evidence.ConflictingCertificates certificates -> wire.setConflictingCertificates(Wire.ConflictingCertificates.newBuilder()
                     .setFirst(certificate(certificates.first()))
                     .setSecond(certificate(certificates.second())));
-        }
+}
         return wire.build();
     }
 

@@ -54,23 +54,23 @@ public final class WireCodec {
 
     private static Wire.Envelope.Builder envelope(Message message) {
         Wire.Envelope.Builder wire = Wire.Envelope.newBuilder();
-        return switch (message.kind()) {
-            case PROPOSAL -> wire.setProposal(body((Message.ProposalMessage) message));
-            case VOTE -> wire.setVote(ToWire.vote(((Message.VoteMessage) message).vote()));
-            case CERTIFICATE ->
-                wire.setCertificate(ToWire.certificate(((Message.CertificateMessage) message).certificate()));
-            case TRANSACTIONS -> wire.setTransactions(body((Message.TransactionsMessage) message));
-            case STATUS -> wire.setStatus(ToWire.status(((Message.StatusMessage) message).status()));
-            case VOTE_REQUEST -> wire.setVoteRequest(ToWire.round(((Message.VoteRequest) message).round()));
-            case BLOCK_REQUEST -> wire.setBlockRequest(body((Message.BlockRequest) message));
-            case RANGE_REQUEST -> wire.setRangeRequest(body((Message.RangeRequest) message));
-            case BLOCK_RESPONSE -> wire.setBlockResponse(body((Message.BlockResponse) message));
-            case EVIDENCE -> wire.setEvidence(ToWire.evidence(((Message.EvidenceMessage) message).evidence()));
-            case HISTORY_REQUEST -> wire.setHistoryRequest(body((Message.HistoryRequest) message));
-            case HISTORY_RESPONSE -> wire.setHistoryResponse(body((Message.HistoryResponse) message));
-            case COMPACT_PROPOSAL -> wire.setCompactProposal(body((Message.CompactProposal) message));
-            case BLOCK_TRANSACTIONS -> wire.setBlockTransactions(body((Message.BlockTransactions) message));
-            case SNAPSHOT -> wire.setSnapshot(ByteString.copyFrom(((Message.SnapshotMessage) message).content()));
+        return switch (message) {
+case Message.ProposalMessage proposal -> wire.setProposal(body(proposal));
+case Message.VoteMessage sent -> wire.setVote(ToWire.vote(sent.vote()));
+case Message.CertificateMessage sent ->
+                wire.setCertificate(ToWire.certificate(sent.certificate()));
+case Message.TransactionsMessage sent -> wire.setTransactions(body(sent));
+case Message.StatusMessage sent -> wire.setStatus(ToWire.status(sent.status()));
+case Message.VoteRequest request -> wire.setVoteRequest(ToWire.round(request.round()));
+case Message.BlockRequest request -> wire.setBlockRequest(body(request));
+case Message.RangeRequest request -> wire.setRangeRequest(body(request));
+case Message.BlockResponse response -> wire.setBlockResponse(body(response));
+case Message.EvidenceMessage sent -> wire.setEvidence(ToWire.evidence(sent.evidence()));
+case Message.HistoryRequest request -> wire.setHistoryRequest(body(request));
+case Message.HistoryResponse response -> wire.setHistoryResponse(body(response));
+case Message.CompactProposal proposal -> wire.setCompactProposal(body(proposal));
+case Message.BlockTransactions answer -> wire.setBlockTransactions(body(answer));
+case Message.SnapshotMessage snapshot -> wire.setSnapshot(ByteString.copyFrom(snapshot.content()));
         };
     }
 

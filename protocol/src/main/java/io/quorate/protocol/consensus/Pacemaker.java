@@ -185,55 +185,40 @@ final class Pacemaker {
     /** Records that a timer of the current view has expired. The rules then act on that. */
     void onTimer(Timer.OfRound timer) {
         context.view().recordExpiredTimer();
-        timer.accept(new RoundTimers());
+        switch (timer) {
+            case Timer.Delta _ -> onDelta();
+            case Timer.ViewEnd _ -> {
+                if (!lapses()) {
+                    context.view().recordTimedOut();
+                }
+            }
+            case Timer.Idle _ -> {
+                intervalOver = true;
+                if (isIdle()) {
+                    start(Mode.RUNNING);
+                }
+            }
+            case Timer.Grace _ -> graceOver = true;
+            case Timer.FinalityOverdue _ -> {
+                // A notarized block that is still not final may need a descendant to become so.
+                if (hasTransactions(context.epoch().inFlight(context.tree()))) {
+                    startEarly();
+                }
+            }
+            case Timer.Recheck _ -> recheckArmed = false;
+        }
     }
 
-    private final class RoundTimers implements Timer.RoundVisitor {
-        @Override
-        public void onDelta() {
-            if (lapses()) {
-                return;
-            }
-            if (++elapsedDeltas == 1) {
-                remindLeader();
-            }
-            if (2 * elapsedDeltas >= deltas()) {
-                context.view().recordHalfTime();
-            }
-            armNextDelta();
+    private void onDelta() {
+        if (lapses()) {
+            return;
         }
-
-        @Override
-        public void onViewEnd() {
-            if (!lapses()) {
-                context.view().recordTimedOut();
-            }
+        if (++elapsedDeltas == 1) {
+            remindLeader();
         }
-
-        @Override
-        public void onIdle() {
-            intervalOver = true;
-            if (isIdle()) {
-                start(Mode.RUNNING);
-            }
+        if (2 * elapsedDeltas >= deltas()) {
+            context.view().recordHalfTime();
         }
-
-        @Override
-        public void onGrace() {
-            graceOver = true;
-        }
-
-        @Override
-        public void onFinalityOverdue() {
-            // A notarized block that is still not final may need a descendant to become so.
-            if (hasTransactions(context.epoch().inFlight(context.tree()))) {
-                startEarly();
-            }
-        }
-
-        @Override
-        public void onRecheck() {
-            recheckArmed = false;
-        }
+        armNextDelta();
     }
 }

@@ -175,23 +175,14 @@ public final class Ingress {
 
     /** Returns the subject of a vote or certificate, or of the certificate that comes with a proposal or a block. */
     private static Optional<VoteSubject> certified(Message message) {
-        return switch (message.kind()) {
-            case VOTE -> Optional.of(((Message.VoteMessage) message).vote().subject());
-            case CERTIFICATE ->
-                Optional.of(((Message.CertificateMessage) message).certificate().subject());
-            case PROPOSAL, COMPACT_PROPOSAL -> message.entry().map(Certificate::subject);
-            case BLOCK_RESPONSE ->
-                ((Message.BlockResponse) message).finalization().map(Certificate::subject);
-            case TRANSACTIONS,
-                    STATUS,
-                    BLOCK_TRANSACTIONS,
-                    VOTE_REQUEST,
-                    BLOCK_REQUEST,
-                    RANGE_REQUEST,
-                    EVIDENCE,
-                    HISTORY_REQUEST,
-                    HISTORY_RESPONSE,
-                    SNAPSHOT -> Optional.empty();
+        return switch (message) {
+case Message.VoteMessage sent -> Optional.of(sent.vote().subject());
+case Message.CertificateMessage sent ->
+                Optional.of(sent.certificate().subject());
+case Message.ProposalMessage _, Message.CompactProposal _ -> message.entry().map(Certificate::subject);
+case Message.BlockResponse response ->
+                response.finalization().map(Certificate::subject);
+case Message.TransactionsMessage _, Message.StatusMessage _, Message.BlockTransactions _, Message.VoteRequest _, Message.BlockRequest _, Message.RangeRequest _, Message.EvidenceMessage _, Message.HistoryRequest _, Message.HistoryResponse _, Message.SnapshotMessage _ -> Optional.empty();
         };
     }
 

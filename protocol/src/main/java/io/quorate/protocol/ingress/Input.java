@@ -24,50 +24,18 @@ import java.util.Optional;
  * same ones as a node.
  */
 public sealed interface Input {
-    /** Calls the method of the visitor for this kind of input. */
-    void accept(Visitor visitor);
 
-    /** Handles each kind of input. A new kind does not compile until every visitor handles it. */
-    interface Visitor {
-        void onConnected(Connected input);
-
-        void onDisconnected(Disconnected input);
-
-        void onFired(Fired input);
-
-        void onSignerOpened(SignerOpened input);
-
-        void onSigned(Signed input);
-
-        void onSubmitted(Submitted input);
-
-        void onInvalidMessage(InvalidMessage input);
-
-        void onReceived(Received input);
-    }
 
     /** A peer has connected. The key is the consensus key that the peer has proved to hold, if any. */
     record Connected(PeerId peer, Optional<PublicKey> validator) implements Input {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.onConnected(this);
-        }
     }
 
     /** A peer disconnected. */
     record Disconnected(PeerId peer) implements Input {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.onDisconnected(this);
-        }
     }
 
     /** A timer fired. */
     record Fired(Timer timer) implements Input {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.onFired(this);
-        }
     }
 
     /** A remote signer has begun to serve this node. The signatures of its stored votes are verified. */
@@ -75,19 +43,10 @@ public sealed interface Input {
         public SignerOpened {
             keys = List.copyOf(keys);
         }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.onSignerOpened(this);
-        }
     }
 
     /** A remote signer has answered a request. The signature is verified. */
     record Signed(SigningRequest request, Signature signature) implements Input {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.onSigned(this);
-        }
     }
 
     /**
@@ -98,19 +57,10 @@ public sealed interface Input {
         public Submitted {
             transactions = List.copyOf(transactions);
         }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.onSubmitted(this);
-        }
     }
 
     /** A peer has sent an invalid message, for which it is penalized. */
     record InvalidMessage(PeerId from, PeerFault peerFault, String reason) implements Input {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.onInvalidMessage(this);
-        }
     }
 
     /**
@@ -134,98 +84,29 @@ public sealed interface Input {
             // missing certificate cannot (consensus.md, Repair).
             return !isRepeated() && !(known && message instanceof Message.StatusMessage);
         }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.onReceived(this);
-        }
     }
 
     /** What a message means for the replica, with the parts that ingress has verified. */
     sealed interface Content {
-        /** Calls the method of the visitor for this kind of content. */
-        void accept(ContentVisitor visitor);
 
-        /** Handles each kind of content. A new kind does not compile until every visitor handles it. */
-        interface ContentVisitor {
-            void onNewVote(NewVote content);
-
-            void onSurplusVote(SurplusVote content);
-
-            void onLateVote(LateVote content);
-
-            void onNewProposal(NewProposal content);
-
-            void onProposalVote(ProposalVote content);
-
-            void onVoteWithBadBody(VoteWithBadBody content);
-
-            void onNewCompactProposal(NewCompactProposal content);
-
-            void onRequestedTransactions(RequestedTransactions content);
-
-            void onNewCertificate(NewCertificate content);
-
-            void onKnownCertificate(KnownCertificate content);
-
-            void onNewTransactions(NewTransactions content);
-
-            void onNewBlock(NewBlock content);
-
-            void onUnprovenBlock(UnprovenBlock content);
-
-            void onNewEvidence(NewEvidence content);
-
-            void onKnownEvidence(KnownEvidence content);
-
-            void onPeerStatus(PeerStatus content);
-
-            void onVotesRequested(VotesRequested content);
-
-            void onBlockRequested(BlockRequested content);
-
-            void onHistoryRequested(HistoryRequested content);
-
-            void onHistoryAnswered(HistoryAnswered content);
-
-            void onSnapshot(Snapshot content);
-
-            void onIgnored(Ignored content);
-        }
 
         /** Content that only repeats what the replica knows. It was not verified, and must not be trusted. */
         sealed interface Repeated extends Content {}
 
         /** A vote for a subject of which the replica holds a certificate. */
         record LateVote(Vote vote) implements Repeated {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onLateVote(this);
-            }
         }
 
         /** A certificate for a subject of which the replica holds one, perhaps with other signers. */
         record KnownCertificate(Certificate certificate) implements Repeated {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onKnownCertificate(this);
-            }
         }
 
         /** Evidence of an offence that the replica knows. */
         record KnownEvidence(Evidence evidence) implements Repeated {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onKnownEvidence(this);
-            }
         }
 
         /** The vote of a {@link Message.VoteMessage}. */
         record NewVote(Verified<Vote> vote) implements Content {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onNewVote(this);
-            }
         }
 
         /**
@@ -233,19 +114,11 @@ public sealed interface Input {
          * {@link ExpectedQuorums}.
          */
         record SurplusVote(Vote vote) implements Content {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onSurplusVote(this);
-            }
         }
 
         /** The proposal of a {@link Message.ProposalMessage}, and the certificate with it if that is new and useful. */
         record NewProposal(Verified<CheckedProposal> proposal, Optional<Verified<Certificate>> entry)
                 implements Content {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onNewProposal(this);
-            }
         }
 
         /**
@@ -253,18 +126,10 @@ public sealed interface Input {
          * ProposalFilter}.
          */
         record ProposalVote(Verified<Vote> vote, Optional<Verified<Certificate>> entry) implements Content {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onProposalVote(this);
-            }
         }
 
         /** The vote and the certificate of a proposal whose body is the sender's fault. The vote may be evidence. */
         record VoteWithBadBody(ProposalVote vote, PeerFault peerFault, String reason) implements Content {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onVoteWithBadBody(this);
-            }
         }
 
         /**
@@ -275,26 +140,14 @@ public sealed interface Input {
         record NewCompactProposal(
                 Verified<Vote> vote, Optional<Verified<Certificate>> entry, List<Transaction> received)
                 implements Content {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onNewCompactProposal(this);
-            }
         }
 
         /** The transactions are not verified until their block is. */
         record RequestedTransactions(Message.BlockTransactions answer) implements Content {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onRequestedTransactions(this);
-            }
         }
 
         /** The certificate of a {@link Message.CertificateMessage}. */
         record NewCertificate(Verified<Certificate> certificate) implements Content {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onNewCertificate(this);
-            }
         }
 
         /**
@@ -304,93 +157,48 @@ public sealed interface Input {
             public NewTransactions {
                 transactions = List.copyOf(transactions);
             }
-
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onNewTransactions(this);
-            }
         }
 
         /** The block of a {@link Message.BlockResponse}, and its finalization if that is new. */
         record NewBlock(Verified<CheckedBlock> block, Optional<Verified<Certificate>> finalization) implements Content {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onNewBlock(this);
-            }
         }
 
         /**
          * A block of a range that no certificate of its own names. Only the finalization, if that is new, was verified.
          */
         record UnprovenBlock(Block block, Optional<Verified<Certificate>> finalization) implements Content {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onUnprovenBlock(this);
-            }
         }
 
         /** The evidence of a {@link Message.EvidenceMessage}. */
         record NewEvidence(Verified<Evidence> evidence) implements Content {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onNewEvidence(this);
-            }
         }
 
         /** The well-formed content of a {@link Message.SnapshotMessage}. */
         record Snapshot(SnapshotContent content) implements Content {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onSnapshot(this);
-            }
         }
 
         /** The status of the peer. A status is not signed, so it is only the peer's claim. */
         record PeerStatus(Status status) implements Content {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onPeerStatus(this);
-            }
         }
 
         /** The peer asks for the certificates of a round, or for its votes if there is no certificate. */
         record VotesRequested(Round round) implements Content {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onVotesRequested(this);
-            }
         }
 
         /** The peer asks for a block by its id. */
         record BlockRequested(Message.BlockRequest request) implements Content {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onBlockRequested(this);
-            }
         }
 
         /** A validator that has started asks which of its votes this replica holds. Its signature is verified. */
         record HistoryRequested(Message.HistoryRequest request) implements Content {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onHistoryRequested(this);
-            }
         }
 
         /** A validator answers such a request. Its signature and the votes in the answer are verified. */
         record HistoryAnswered(Message.HistoryResponse response) implements Content {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onHistoryAnswered(this);
-            }
         }
 
         /** The message is not meant for a replica. */
         record Ignored() implements Content {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onIgnored(this);
-            }
         }
     }
 }

@@ -43,40 +43,27 @@ public final class MessageFootprint {
     }
 
     private static long content(Message message) {
-        return switch (message.kind()) {
-            case PROPOSAL -> {
-                Message.ProposalMessage proposal = (Message.ProposalMessage) message;
-                yield bytes(proposal.proposal().block().transactions())
+        return switch (message) {
+case Message.ProposalMessage proposal -> bytes(proposal.proposal().block().transactions())
                         + proposal.entry().map(MessageFootprint::bytes).orElse(0L);
-            }
-            case BLOCK_RESPONSE -> {
-                Message.BlockResponse response = (Message.BlockResponse) message;
-                yield bytes(response.block().transactions())
+case Message.BlockResponse response -> bytes(response.block().transactions())
                         + response.finalization().map(MessageFootprint::bytes).orElse(0L);
-            }
-            case COMPACT_PROPOSAL -> {
-                Message.CompactProposal proposal = (Message.CompactProposal) message;
-                yield MESSAGE_BYTES
+case Message.CompactProposal proposal -> MESSAGE_BYTES
                         + proposal.names().size() * NAME_BYTES
                         + proposal.entry().map(MessageFootprint::bytes).orElse(0L);
-            }
-            case BLOCK_TRANSACTIONS -> bytes(((Message.BlockTransactions) message).transactions());
-            case BLOCK_REQUEST ->
-                MESSAGE_BYTES + ((Message.BlockRequest) message).positions().length();
-            case HISTORY_REQUEST -> {
-                Message.HistoryRequest request = (Message.HistoryRequest) message;
-                yield MESSAGE_BYTES + request.query().validator().length() + excess(request.signature());
-            }
-            case HISTORY_RESPONSE -> {
-                Message.HistoryResponse response = (Message.HistoryResponse) message;
+case Message.BlockTransactions answer -> bytes(answer.transactions());
+case Message.BlockRequest request ->
+                MESSAGE_BYTES + request.positions().length();
+case Message.HistoryRequest request -> MESSAGE_BYTES + request.query().validator().length() + excess(request.signature());
+case Message.HistoryResponse response -> {
                 List<Vote> votes = response.answer().votes();
                 yield MESSAGE_BYTES + votes.size() * VOTE_BYTES + excess(votes) + excess(response.signature());
             }
-            case TRANSACTIONS -> bytes(((Message.TransactionsMessage) message).transactions());
-            case CERTIFICATE -> bytes(((Message.CertificateMessage) message).certificate());
-            case EVIDENCE -> bytes(((Message.EvidenceMessage) message).evidence());
-            case STATUS -> bytes(((Message.StatusMessage) message).status());
-            case VOTE, VOTE_REQUEST, RANGE_REQUEST, SNAPSHOT -> MESSAGE_BYTES;
+case Message.TransactionsMessage sent -> bytes(sent.transactions());
+case Message.CertificateMessage sent -> bytes(sent.certificate());
+case Message.EvidenceMessage sent -> bytes(sent.evidence());
+case Message.StatusMessage sent -> bytes(sent.status());
+case Message.VoteMessage _, Message.VoteRequest _, Message.RangeRequest _, Message.SnapshotMessage _ -> MESSAGE_BYTES;
         };
     }
 

@@ -48,23 +48,12 @@ public final class ResponseFilter implements Network {
 
     /** Returns whether a received message should be processed. Each request admits its response once. */
     public boolean admit(PeerId from, Message message) {
-        return switch (message.kind()) {
-            case BLOCK_RESPONSE -> takeBlock(from, (Message.BlockResponse) message);
-            case BLOCK_TRANSACTIONS -> takeTransactions(from, (Message.BlockTransactions) message);
-            case SNAPSHOT ->
-                SnapshotContent.expectsReply(((Message.SnapshotMessage) message).content()) || takeSnapshotReply(from);
-            case PROPOSAL,
-                    COMPACT_PROPOSAL,
-                    VOTE,
-                    CERTIFICATE,
-                    TRANSACTIONS,
-                    STATUS,
-                    VOTE_REQUEST,
-                    BLOCK_REQUEST,
-                    RANGE_REQUEST,
-                    EVIDENCE,
-                    HISTORY_REQUEST,
-                    HISTORY_RESPONSE -> true;
+        return switch (message) {
+case Message.BlockResponse response -> takeBlock(from, response);
+case Message.BlockTransactions answer -> takeTransactions(from, answer);
+case Message.SnapshotMessage snapshot ->
+                SnapshotContent.expectsReply(snapshot.content()) || takeSnapshotReply(from);
+case Message.ProposalMessage _, Message.CompactProposal _, Message.VoteMessage _, Message.CertificateMessage _, Message.TransactionsMessage _, Message.StatusMessage _, Message.VoteRequest _, Message.BlockRequest _, Message.RangeRequest _, Message.EvidenceMessage _, Message.HistoryRequest _, Message.HistoryResponse _ -> true;
         };
     }
 
@@ -91,14 +80,12 @@ public final class ResponseFilter implements Network {
     @Override
     public void send(PeerId peer, Message message) {
         // A request is recorded before it is sent, since the response may arrive at once.
-        if (message instanceof Message.BlockRequest request) {
-            record(peer, made -> made.blocks.add(request));
-        } else if (message instanceof Message.RangeRequest request) {
-            record(peer, made -> made.blocks.add(request));
-        } else if (message instanceof Message.SnapshotMessage snapshot
-                && SnapshotContent.expectsReply(snapshot.content())) {
-            record(peer, made -> made.snapshotReplies = Math.min(MAX_SNAPSHOT_REPLIES, made.snapshotReplies + 1));
-        }
+        switch (message) {
+case Message.BlockRequest request -> record(peer, made -> made.blocks.add(request));
+case Message.RangeRequest request -> record(peer, made -> made.blocks.add(request));
+case Message.SnapshotMessage snapshot when SnapshotContent.expectsReply(snapshot.content()) -> record(peer, made -> made.snapshotReplies = Math.min(MAX_SNAPSHOT_REPLIES, made.snapshotReplies + 1));
+default -> {}
+}
         network.send(peer, message);
     }
 

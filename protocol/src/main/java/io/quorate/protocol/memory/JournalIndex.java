@@ -22,15 +22,13 @@ public final class JournalIndex {
     private Round floor = Round.GENESIS;
 
     public void add(Entry entry) {
-        if (entry instanceof Entry.Signed signed) {
-            votes.add(signed.vote().subject());
-        } else if (entry instanceof Entry.Held held) {
-            certificates.add(held.certificate().subject());
-        } else if (entry instanceof Entry.Stored stored) {
-            blocks.put(stored.block().id(), stored.block());
-        } else if (entry instanceof Entry.Floor raised && raised.round().isAfter(floor)) {
-            floor = raised.round();
-        }
+        switch (entry) {
+case Entry.Signed signed -> votes.add(signed.vote().subject());
+case Entry.Held held -> certificates.add(held.certificate().subject());
+case Entry.Stored stored -> blocks.put(stored.block().id(), stored.block());
+case Entry.Floor raised when raised.round().isAfter(floor) -> floor = raised.round();
+default -> {}
+}
     }
 
     public void clear() {

@@ -41,58 +41,22 @@ public interface SigningJournal {
 
     /** One entry. */
     sealed interface Entry {
-        /** Calls the method of the visitor for this kind of entry. */
-        void accept(Visitor visitor);
 
-        /** Handles each kind of entry. A new kind does not compile until it can be written and restored. */
-        interface Visitor {
-            void onSigned(Signed entry);
-
-            void onHeld(Held entry);
-
-            void onStored(Stored entry);
-
-            void onPooledEvidence(PooledEvidence entry);
-
-            void onSilenced(Silenced entry);
-
-            void onResumed(Resumed entry);
-
-            void onDoubt(Doubt entry);
-
-            void onFloor(Floor entry);
-        }
 
         /** A vote that this replica signed. */
         record Signed(Vote vote) implements Entry {
-            @Override
-            public void accept(Visitor visitor) {
-                visitor.onSigned(this);
-            }
         }
 
         /** A certificate that this replica holds. */
         record Held(Certificate certificate) implements Entry {
-            @Override
-            public void accept(Visitor visitor) {
-                visitor.onHeld(this);
-            }
         }
 
         /** A block that was not final when it was written. */
         record Stored(Block block) implements Entry {
-            @Override
-            public void accept(Visitor visitor) {
-                visitor.onStored(this);
-            }
         }
 
         /** Evidence that was not on chain when it was written. */
         record PooledEvidence(Evidence evidence) implements Entry {
-            @Override
-            public void accept(Visitor visitor) {
-                visitor.onPooledEvidence(this);
-            }
         }
 
         /**
@@ -102,35 +66,18 @@ public interface SigningJournal {
         record Silenced(Epoch epoch) implements Entry {
             /** The silence that only the operator ends. */
             public static final Silenced UNTIL_RESUMED = new Silenced(new Epoch(Long.MAX_VALUE));
-
-            @Override
-            public void accept(Visitor visitor) {
-                visitor.onSilenced(this);
-            }
         }
 
         /** The votes of this round are forgotten, at the operator's request. */
         record Resumed(Round round) implements Entry {
-            @Override
-            public void accept(Visitor visitor) {
-                visitor.onResumed(this);
-            }
         }
 
         /** The key may have signed votes that this journal lacks. */
         record Doubt() implements Entry {
-            @Override
-            public void accept(Visitor visitor) {
-                visitor.onDoubt(this);
-            }
         }
 
         /** Nothing may be signed in this round or an earlier one. */
         record Floor(Round round) implements Entry {
-            @Override
-            public void accept(Visitor visitor) {
-                visitor.onFloor(this);
-            }
         }
     }
 }

@@ -15,13 +15,13 @@ public enum TrafficClass {
     CATCH_UP;
 
     public static TrafficClass of(Message message) {
-        return switch (message.kind()) {
-            case VOTE, CERTIFICATE, STATUS, VOTE_REQUEST, BLOCK_REQUEST, RANGE_REQUEST, HISTORY_REQUEST -> VOTES;
-            case PROPOSAL, COMPACT_PROPOSAL -> PROPOSALS;
-            case BLOCK_TRANSACTIONS -> ANSWERS;
-            case BLOCK_RESPONSE -> ((Message.BlockResponse) message).byId() ? ANSWERS : CATCH_UP;
-            case TRANSACTIONS, EVIDENCE, HISTORY_RESPONSE -> GOSSIP;
-            case SNAPSHOT -> CATCH_UP;
+        return switch (message) {
+case Message.VoteMessage _, Message.CertificateMessage _, Message.StatusMessage _, Message.VoteRequest _, Message.BlockRequest _, Message.RangeRequest _, Message.HistoryRequest _ -> VOTES;
+case Message.ProposalMessage _, Message.CompactProposal _ -> PROPOSALS;
+case Message.BlockTransactions _ -> ANSWERS;
+case Message.BlockResponse response -> response.byId() ? ANSWERS : CATCH_UP;
+case Message.TransactionsMessage _, Message.EvidenceMessage _, Message.HistoryResponse _ -> GOSSIP;
+case Message.SnapshotMessage _ -> CATCH_UP;
         };
     }
 }

@@ -304,15 +304,12 @@ public final class ReceiptVerifier {
     }
 
     private void checkClaim(Receipt receipt) throws CheckFailedException {
-        if (receipt.claim() instanceof Receipt.Entry entry) {
-            check(receipt.proven(), entry);
-        } else if (receipt.claim() instanceof Receipt.Entries several) {
-            check(receipt.proven(), several);
-        } else if (receipt.claim() instanceof Receipt.Execution execution) {
-            check(receipt.proven(), execution);
-        } else if (receipt.claim() instanceof Receipt.Unexecuted unexecuted) {
-            check(receipt.proven(), unexecuted);
-        }
+        switch (receipt.claim()) {
+case Receipt.Entry entry -> check(receipt.proven(), entry);
+case Receipt.Entries several -> check(receipt.proven(), several);
+case Receipt.Execution execution -> check(receipt.proven(), execution);
+case Receipt.Unexecuted unexecuted -> check(receipt.proven(), unexecuted);
+}
     }
 
     private void check(BlockHeader header, Receipt.Entries several) throws CheckFailedException {

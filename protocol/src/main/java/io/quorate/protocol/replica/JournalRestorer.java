@@ -5,12 +5,12 @@ import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Vote;
 import java.util.List;
 
 /** Gives each entry of the journal back to the parts that held it before the restart. */
 record JournalRestorer(
-        Consensus consensus, JournalKeeper keeper, EvidenceGossip evidenceGossip, KeyGuard keyGuard, BlockStore store)
-        implements Entry.Visitor {
+        Consensus consensus, JournalKeeper keeper, EvidenceGossip evidenceGossip, KeyGuard keyGuard, BlockStore store) {
     /**
      * The number of certificates that are read from the store at a time. A page must be larger than one round, which
      * has at most three.
@@ -18,50 +18,25 @@ record JournalRestorer(
     private static final int ARCHIVE_PAGE = 64;
 
     void restore(Entry entry) {
-        entry.accept(this);
-    }
-
-    @Override
-    public void onSigned(Entry.Signed entry) {
-        keeper.restore(entry.vote());
-        consensus.restore(entry.vote());
-    }
-
-    @Override
-    public void onHeld(Entry.Held entry) {
-        keeper.restore(entry.certificate());
-        consensus.restore(entry.certificate());
-    }
-
-    @Override
-    public void onStored(Entry.Stored entry) {
-        consensus.restore(entry.block());
-    }
-
-    @Override
-    public void onPooledEvidence(Entry.PooledEvidence entry) {
-        evidenceGossip.restore(entry.evidence());
-    }
-
-    @Override
-    public void onSilenced(Entry.Silenced entry) {
-        keyGuard.restoreSilence(entry);
-    }
-
-    @Override
-    public void onResumed(Entry.Resumed entry) {
-        keeper.resume(entry.round());
-    }
-
-    @Override
-    public void onDoubt(Entry.Doubt entry) {
-        keyGuard.restoreDoubt();
-    }
-
-    @Override
-    public void onFloor(Entry.Floor entry) {
-        keeper.raiseFloor(entry.round());
-        restoreArchived(entry.round());
+        switch (entry) {
+            case Entry.Signed(Vote vote) -> {
+                keeper.restore(vote);
+                consensus.restore(vote);
+            }
+            case Entry.Held(Certificate certificate) -> {
+                keeper.restore(certificate);
+                consensus.restore(certificate);
+            }
+            case Entry.Stored stored -> consensus.restore(stored.block());
+            case Entry.PooledEvidence pooled -> evidenceGossip.restore(pooled.evidence());
+            case Entry.Silenced silenced -> keyGuard.restoreSilence(silenced);
+            case Entry.Resumed(Round round) -> keeper.resume(round);
+            case Entry.Doubt _ -> keyGuard.restoreDoubt();
+            case Entry.Floor(Round floor) -> {
+                keeper.raiseFloor(floor);
+                restoreArchived(floor);
+            }
+        }
     }
 
     /**

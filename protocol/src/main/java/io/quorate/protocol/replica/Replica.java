@@ -94,6 +94,9 @@ public final class Replica implements Ingress.Knowledge {
 
     private BlockTime now = BlockTime.EPOCH;
 
+    /** Whether clients have submitted transactions in this step. */
+    private boolean hasSubmitted;
+
     /**
      * Creates a replica. If the store is empty, the genesis block is written first.
      *
@@ -231,67 +234,44 @@ public final class Replica implements Ingress.Knowledge {
     /** Performs one step at the given time: takes inputs, makes the changes durable, then sends messages. */
     public void step(BlockTime time, InputSource inputs) {
         begin(time);
-        InputRouter router = new InputRouter();
-        inputs.drainTo(input -> input.accept(router));
+        hasSubmitted = false;
+        inputs.drainTo(this::route);
         // consensus.md, When a leader proposes: a validator that is a quorum alone would otherwise make a block of each
         // call, however many wait behind it.
-        if (router.hasSubmitted) {
+        if (hasSubmitted) {
             notifyPending();
         }
         end();
     }
 
-    /** Passes each input of a step to the part that handles it. */
-    private final class InputRouter implements Input.Visitor {
-        private boolean hasSubmitted;
-
-        @Override
-        public void onReceived(Input.Received input) {
-            if (effects.rules().isSupported() || isHandledWithoutUpgrade(input.message())) {
-                input.content().accept(new MessageRouter(input));
+    /** Passes an input to the part that handles it. */
+private void route(Input input) {
+switch (input) {
+case Input.Received received -> {
+if (effects.rules().isSupported() || isHandledWithoutUpgrade(received.message())) {
+                route(received);
             }
-        }
-
-        @Override
-        public void onInvalidMessage(Input.InvalidMessage input) {
-            // A node that lacks an upgrade cannot tell what is valid, so it blames nobody.
+}
+case Input.InvalidMessage invalid -> {
+// A node that lacks an upgrade cannot tell what is valid, so it blames nobody.
             if (effects.rules().isSupported()) {
-                outbox.penalize(input.from(), input.peerFault(), input.reason());
+                outbox.penalize(invalid.from(), invalid.peerFault(), invalid.reason());
             }
-        }
-
-        @Override
-        public void onFired(Input.Fired input) {
-            input.timer().accept(new TimerRouter());
-        }
-
-        @Override
-        public void onSigned(Input.Signed input) {
-            signer.onSigned(input.request(), input.signature());
+}
+case Input.Fired fired -> route(fired.timer());
+case Input.Signed signed -> {
+signer.onSigned(signed.request(), signed.signature());
             consensus.progress();
-        }
-
-        @Override
-        public void onSignerOpened(Input.SignerOpened input) {
-            keyGuard.onSignerOpened(input.keys());
-        }
-
-        @Override
-        public void onSubmitted(Input.Submitted input) {
-            addFromClients(input.transactions());
+}
+case Input.SignerOpened opened -> keyGuard.onSignerOpened(opened.keys());
+case Input.Submitted submitted -> {
+addFromClients(submitted.transactions());
             hasSubmitted = true;
-        }
-
-        @Override
-        public void onConnected(Input.Connected input) {
-            addPeer(input.peer(), input.validator());
-        }
-
-        @Override
-        public void onDisconnected(Input.Disconnected input) {
-            removePeer(input.peer());
-        }
-    }
+}
+case Input.Connected connected -> addPeer(connected.peer(), connected.validator());
+case Input.Disconnected disconnected -> removePeer(disconnected.peer());
+}
+}
 
     /**
      * Returns whether a message is handled in an epoch that needs an upgrade which this node lacks. Such a node cannot
@@ -314,133 +294,55 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     /** Passes what ingress made of one peer's message to the part that handles it. */
-    private final class MessageRouter implements Content.ContentVisitor {
-        private final Input.Received received;
-        private final PeerId from;
-
-        MessageRouter(Input.Received received) {
-            this.received = received;
-            this.from = received.from();
-        }
-
-        @Override
-        public void onNewVote(Content.NewVote content) {
-            votes.onVote(from, content.vote());
-        }
-
-        @Override
-        public void onSurplusVote(Content.SurplusVote content) {
-            votes.onSurplusVote(from, content.vote());
-        }
-
-        @Override
-        public void onLateVote(Content.LateVote content) {
-            votes.onLateVote(from, content.vote());
-        }
-
-        @Override
-        public void onNewProposal(Content.NewProposal content) {
-            votes.onEntry(received, content.entry());
+private void route(Input.Received received) {
+PeerId from = received.from();
+switch (received.content()) {
+case Content.NewVote content -> votes.onVote(from, content.vote());
+case Content.SurplusVote content -> votes.onSurplusVote(from, content.vote());
+case Content.LateVote content -> votes.onLateVote(from, content.vote());
+case Content.NewProposal content -> {
+votes.onEntry(received, content.entry());
             blocks.onProposal(from, content.proposal());
-        }
-
-        @Override
-        public void onProposalVote(Content.ProposalVote content) {
-            votes.onEntry(received, content.entry());
+}
+case Content.ProposalVote content -> {
+votes.onEntry(received, content.entry());
             blocks.onProposalVote(from, received.message(), content.vote());
-        }
-
-        @Override
-        public void onVoteWithBadBody(Content.VoteWithBadBody content) {
-            outbox.penalize(from, content.peerFault(), content.reason());
+}
+case Content.VoteWithBadBody content -> {
+outbox.penalize(from, content.peerFault(), content.reason());
             votes.onEntry(received, content.vote().entry());
             votes.onVote(from, content.vote().vote());
-        }
-
-        @Override
-        public void onNewCompactProposal(Content.NewCompactProposal content) {
-            votes.onEntry(received, content.entry());
+}
+case Content.NewCompactProposal content -> {
+votes.onEntry(received, content.entry());
             blocks.onCompactProposal(from, (Message.CompactProposal) received.message(), content);
-        }
-
-        @Override
-        public void onRequestedTransactions(Content.RequestedTransactions content) {
-            fetcher.onAnswer(content.answer());
-        }
-
-        @Override
-        public void onNewCertificate(Content.NewCertificate content) {
-            votes.onUnsolicitedCertificate(content.certificate());
-        }
-
-        @Override
-        public void onKnownCertificate(Content.KnownCertificate content) {
-            votes.onRepeatedCertificate(from, content.certificate());
-        }
-
-        @Override
-        public void onNewTransactions(Content.NewTransactions content) {
-            onTransactions(from, content.transactions());
-        }
-
-        @Override
-        public void onNewBlock(Content.NewBlock content) {
-            blocks.onBlock(from, (Message.BlockResponse) received.message(), content);
-        }
-
-        @Override
-        public void onUnprovenBlock(Content.UnprovenBlock content) {
-            blocks.onUnprovenBlock(from, (Message.BlockResponse) received.message(), content);
-        }
-
-        @Override
-        public void onNewEvidence(Content.NewEvidence content) {
-            onEvidence(from, content.evidence());
-        }
-
-        @Override
-        public void onKnownEvidence(Content.KnownEvidence content) {
-            requests.withinShare(from, () -> onRepeatedEvidence(from, content.evidence()));
-        }
-
-        @Override
-        public void onPeerStatus(Content.PeerStatus content) {
-            onStatus(from, content.status());
-        }
-
-        @Override
-        public void onVotesRequested(Content.VotesRequested content) {
-            requests.onRequest(from, new Message.VoteRequest(content.round()));
-        }
-
-        @Override
-        public void onBlockRequested(Content.BlockRequested content) {
-            requests.onRequest(from, content.request());
+}
+case Content.RequestedTransactions content -> fetcher.onAnswer(content.answer());
+case Content.NewCertificate content -> votes.onUnsolicitedCertificate(content.certificate());
+case Content.KnownCertificate content -> votes.onRepeatedCertificate(from, content.certificate());
+case Content.NewTransactions content -> onTransactions(from, content.transactions());
+case Content.NewBlock content -> blocks.onBlock(from, (Message.BlockResponse) received.message(), content);
+case Content.UnprovenBlock content -> blocks.onUnprovenBlock(from, (Message.BlockResponse) received.message(), content);
+case Content.NewEvidence content -> onEvidence(from, content.evidence());
+case Content.KnownEvidence content -> requests.withinShare(from, () -> onRepeatedEvidence(from, content.evidence()));
+case Content.PeerStatus content -> onStatus(from, content.status());
+case Content.VotesRequested content -> requests.onRequest(from, new Message.VoteRequest(content.round()));
+case Content.BlockRequested content -> {
+requests.onRequest(from, content.request());
             if (content.request().isPartial()) {
                 peers.validator(from, set())
                         .ifPresent(validator ->
                                 consensus.onAsked(validator, content.request().block()));
             }
-        }
-
-        @Override
-        public void onHistoryRequested(Content.HistoryRequested content) {
-            keyGuard.onRequest(from, content.request());
-        }
-
-        @Override
-        public void onHistoryAnswered(Content.HistoryAnswered content) {
-            keyGuard.onResponse(from, content.response(), now);
-        }
-
-        @Override
-        public void onSnapshot(Content.Snapshot content) {
-            // Snapshots are served and fetched by the state machines of the package sync.
-        }
-
-        @Override
-        public void onIgnored(Content.Ignored content) {}
-    }
+}
+case Content.HistoryRequested content -> keyGuard.onRequest(from, content.request());
+case Content.HistoryAnswered content -> keyGuard.onResponse(from, content.response(), now);
+case Content.Snapshot _ -> {
+// Snapshots are served and fetched by the state machines of the package sync.
+}
+case Content.Ignored _ -> {}
+}
+}
 
     private void begin(BlockTime time) {
         now = time;
@@ -590,28 +492,15 @@ public final class Replica implements Ingress.Knowledge {
 
     // ---- timers
 
-    /** Passes each timer that has fired to the part that armed it. */
-    private final class TimerRouter implements Timer.Visitor {
-        @Override
-        public void onRound(Timer.OfRound timer) {
-            consensus.onTimer(timer);
-        }
-
-        @Override
-        public void onRepair() {
-            repair.onTimer();
-        }
-
-        @Override
-        public void onContinue() {
-            consensus.progress();
-        }
-
-        @Override
-        public void onTick() {
-            tick();
-        }
-    }
+    /** Passes a timer that has fired to the part that armed it. */
+private void route(Timer timer) {
+switch (timer) {
+case Timer.OfRound ofRound -> consensus.onTimer(ofRound);
+case Timer.Repair _ -> repair.onTimer();
+case Timer.Continue _ -> consensus.progress();
+case Timer.Tick _ -> tick();
+}
+}
 
     private void sendPeriodicStatus() {
         Status status = repair.status(consensus.lateVotes().minorityVotes());

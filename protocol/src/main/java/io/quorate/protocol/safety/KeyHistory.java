@@ -63,14 +63,15 @@ public final class KeyHistory {
     }
 
     private void restore(Entry entry) {
-        if (entry instanceof Entry.Floor floor) {
+        switch (entry) {
+case Entry.Floor floor -> {
             hasFloor = true;
             rules.raiseFloor(floor.round());
-        } else if (entry instanceof Entry.Silenced silenced) {
-            closed.add(silenced.epoch());
-        } else if (entry instanceof Entry.Signed signed) {
-            record(signed.vote());
         }
+case Entry.Silenced silenced -> closed.add(silenced.epoch());
+case Entry.Signed signed -> record(signed.vote());
+default -> {}
+}
     }
 
     /** Signs a vote if that is safe. A stored vote is returned instead of signing anew. */

@@ -288,24 +288,12 @@ public final class Inbox {
             transactions = submitted.transactions().size();
         } else if (input instanceof Input.Received received) {
             Message message = received.message();
-            transactions = switch (message.kind()) {
-                case TRANSACTIONS ->
-                    ((Message.TransactionsMessage) message).transactions().size();
-                case BLOCK_RESPONSE ->
-                    ((Message.BlockResponse) message).block().transactions().size();
-                case PROPOSAL,
-                        COMPACT_PROPOSAL,
-                        BLOCK_TRANSACTIONS,
-                        VOTE,
-                        CERTIFICATE,
-                        STATUS,
-                        VOTE_REQUEST,
-                        BLOCK_REQUEST,
-                        RANGE_REQUEST,
-                        EVIDENCE,
-                        HISTORY_REQUEST,
-                        HISTORY_RESPONSE,
-                        SNAPSHOT -> 1;
+            transactions = switch (message) {
+case Message.TransactionsMessage sent ->
+                    sent.transactions().size();
+case Message.BlockResponse response ->
+                    response.block().transactions().size();
+case Message.ProposalMessage _, Message.CompactProposal _, Message.BlockTransactions _, Message.VoteMessage _, Message.CertificateMessage _, Message.StatusMessage _, Message.VoteRequest _, Message.BlockRequest _, Message.RangeRequest _, Message.EvidenceMessage _, Message.HistoryRequest _, Message.HistoryResponse _, Message.SnapshotMessage _ -> 1;
             };
         }
         return Math.max(1, Math.min(BULK_PER_STEP, transactions));

@@ -122,23 +122,21 @@ public final class SnapshotSync implements AutoCloseable {
      * Takes one input: a change of connections, a snapshot message from {@code Ingress}, or a tick. Ignores requests.
      */
     public void step(BlockTime now, Input input) {
-        if (input instanceof Input.Connected connected) {
-            peers.connected(connected.peer(), connected.validator());
-        } else if (input instanceof Input.Disconnected disconnected) {
-            peers.disconnected(disconnected.peer());
-        } else if (input instanceof Input.InvalidMessage rejected) {
-            peers.reject(rejected.from(), rejected.peerFault(), rejected.reason());
-        } else if (input instanceof Input.Fired && !finished) {
-            onTick(now);
-        } else if (input instanceof Input.Received received
-                && received.content() instanceof Input.Content.Snapshot snapshot
-                && peers.has(received.from())) {
+        switch (input) {
+case Input.Connected connected -> peers.connected(connected.peer(), connected.validator());
+case Input.Disconnected disconnected -> peers.disconnected(disconnected.peer());
+case Input.InvalidMessage rejected -> peers.reject(rejected.from(), rejected.peerFault(), rejected.reason());
+case Input.Fired _ when !finished -> onTick(now);
+case Input.Received received when received.content() instanceof Input.Content.Snapshot snapshot
+                && peers.has(received.from()) -> {
             if (snapshot.content() instanceof Reply reply) {
                 round.ifPresent(open -> open.onReply(received.from(), reply, now));
             } else {
                 download.ifPresent(running -> running.onReply(received.from(), snapshot.content()));
             }
         }
+default -> {}
+}
         round.filter(OfferRound::isOver).ifPresent(this::decide);
         download.ifPresent(this::checkDownload);
     }

@@ -28,27 +28,21 @@ public sealed interface Message {
 
     /** Number of signatures in this message, those of transactions included. */
     default int signatureCount() {
-        return switch (kind()) {
-            case PROPOSAL -> {
-                ProposalMessage message = (ProposalMessage) this;
-                yield 1 + message.proposal().block().transactions().size() + signatureCount(message.entry());
-            }
-            case BLOCK_RESPONSE -> {
-                BlockResponse response = (BlockResponse) this;
-                yield response.block().transactions().size() + signatureCount(response.finalization());
-            }
-            case EVIDENCE -> {
-                Evidence evidence = ((EvidenceMessage) this).evidence();
+        return switch (this) {
+case ProposalMessage message -> 1 + message.proposal().block().transactions().size() + signatureCount(message.entry());
+case BlockResponse response -> response.block().transactions().size() + signatureCount(response.finalization());
+case EvidenceMessage sent -> {
+                Evidence evidence = sent.evidence();
                 yield evidence.votes().size() + (evidence instanceof Evidence.InvalidTransaction ? 1 : 0);
             }
-            case CERTIFICATE ->
-                ((CertificateMessage) this).certificate().signatures().size();
-            case TRANSACTIONS -> ((TransactionsMessage) this).transactions().size();
-            case HISTORY_RESPONSE ->
-                1 + ((HistoryResponse) this).answer().votes().size();
-            case COMPACT_PROPOSAL -> 1 + signatureCount(entry());
-            case VOTE, HISTORY_REQUEST -> 1;
-            case STATUS, BLOCK_TRANSACTIONS, VOTE_REQUEST, BLOCK_REQUEST, RANGE_REQUEST, SNAPSHOT -> 0;
+case CertificateMessage sent ->
+                sent.certificate().signatures().size();
+case TransactionsMessage sent -> sent.transactions().size();
+case HistoryResponse response ->
+                1 + response.answer().votes().size();
+case CompactProposal _ -> 1 + signatureCount(entry());
+case VoteMessage _, HistoryRequest _ -> 1;
+case StatusMessage _, BlockTransactions _, VoteRequest _, BlockRequest _, RangeRequest _, SnapshotMessage _ -> 0;
         };
     }
 

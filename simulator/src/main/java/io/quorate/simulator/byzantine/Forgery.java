@@ -197,37 +197,29 @@ final class Forgery {
 
     private Object replacement(Object old, Change change) {
         Value value = change.value();
-        if (old instanceof Long number) {
-            return number(number, value);
-        } else if (old instanceof Integer number) {
-            return (int) number(number, value);
-        } else if (old instanceof Boolean flag) {
-            return !flag;
-        } else if (old instanceof VoteKind) {
-            return VoteKind.valueOf(value.name());
-        } else if (old instanceof Hash hash) {
+        return switch (old) {
+case Long number -> number(number, value);
+case Integer number -> (int) number(number, value);
+case Boolean flag -> !flag;
+case VoteKind _ -> VoteKind.valueOf(value.name());
+case Hash hash -> {
             // Each copy of a message becomes another.
-            return Sha256.hash(hash.toBytes(), self.randomSignature().toBytes());
-        } else if (old instanceof PublicKey key) {
-            return PublicKey.of(Arrays.copyOf(Sha256.hash(key.toBytes()).toBytes(), key.length()));
-        } else if (old instanceof BlockId id) {
-            return blockId(id, value);
-        } else if (old instanceof Signature) {
-            return self.randomSignature();
-        } else if (old instanceof Evidence evidence) {
-            return framing(evidence);
-        } else if (old instanceof Signers signers) {
+            yield Sha256.hash(hash.toBytes(), self.randomSignature().toBytes());
+        }
+case PublicKey key -> PublicKey.of(Arrays.copyOf(Sha256.hash(key.toBytes()).toBytes(), key.length()));
+case BlockId id -> blockId(id, value);
+case Signature _ -> self.randomSignature();
+case Evidence evidence -> framing(evidence);
+case Signers signers -> {
             BitSet bits = new BitSet();
             bits.set(0, signers.setSize(), value == Value.ALL);
-            return Signers.of(signers.setSize(), bits);
-        } else if (old instanceof Bytes) {
-            return Bytes.of(value == Value.ALL ? new byte[] {-1, -1, -1, -1} : new byte[0]);
-        } else if (old instanceof byte[] bytes) {
-            return Arrays.copyOf(bytes, value == Value.HALVED ? bytes.length / 2 : 2 * bytes.length);
-        } else if (old instanceof List<?> elements) {
-            return list(new ArrayList<Object>(elements), value, other -> otherElements(elements, change));
+            yield Signers.of(signers.setSize(), bits);
         }
-        return optional((Optional<?>) old, value);
+case Bytes _ -> Bytes.of(value == Value.ALL ? new byte[] {-1, -1, -1, -1} : new byte[0]);
+case byte[] bytes -> Arrays.copyOf(bytes, value == Value.HALVED ? bytes.length / 2 : 2 * bytes.length);
+case List<?> elements -> list(new ArrayList<Object>(elements), value, other -> otherElements(elements, change));
+default -> optional((Optional<?>) old, value);
+};
     }
 
     private long number(long old, Value value) {

@@ -39,15 +39,14 @@ public final class VerificationCheck {
         if (!(next instanceof Input.Received input)) {
             return;
         }
-        if (input.content() instanceof Input.Content.NewTransactions batch) {
-            require(
+        switch (input.content()) {
+case Input.Content.NewTransactions batch -> require(
                     batch.transactions().stream()
                             .noneMatch(transaction ->
                                     earliest.isAfter(transaction.value().expiry())),
                     "an expired transaction");
-        } else if (input.content() instanceof Input.Content.NewProposal
-                && input.message() instanceof Message.ProposalMessage message
-                && !message.proposal().block().transactions().isEmpty()) {
+case Input.Content.NewProposal _ when input.message() instanceof Message.ProposalMessage message
+                && !message.proposal().block().transactions().isEmpty() -> {
             Round round = message.proposal().round();
             ValidatorIndex proposer = message.proposal().vote().validator();
             String slot = "validator " + proposer + " in round " + round;
@@ -58,15 +57,15 @@ public final class VerificationCheck {
             boolean past = replica.round().isAfter(round);
             require(replica.leader(round).map(proposer::equals).orElse(proven || past), "a body of " + slot);
             require(bodies.merge(slot, 1, Integer::sum) <= BODIES_PER_ROUND, "too many bodies of " + slot);
-        } else if (input.content() instanceof Input.Content.NewBlock
-                && input.message() instanceof Message.BlockResponse response) {
-            require(
+        }
+case Input.Content.NewBlock _ when input.message() instanceof Message.BlockResponse response -> require(
                     !response.block()
                             .header()
                             .epoch()
                             .isAfter(replica.epochSets().latest()),
                     "a block of an epoch whose limits it does not know");
-        }
+default -> {}
+}
     }
 
     private void require(boolean holds, String verified) {

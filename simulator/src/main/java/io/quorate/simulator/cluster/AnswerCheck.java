@@ -50,15 +50,13 @@ final class AnswerCheck {
         if (!node.isHonest() || !from.isHonest()) {
             return;
         }
-        if (message instanceof Message.BlockRequest request) {
-            requested(from.number(), request.block());
-        } else if (message instanceof Message.BlockResponse response && response.byId()) {
-            answered(from.number(), response.block());
-        } else if (message instanceof Message.VoteMessage vote
-                && vote.vote().subject().kind() == VoteKind.NOTARIZE
-                && from.keys().isOwn(vote.vote())) {
-            end(toSend, from.number(), vote.vote().subject().block());
-        }
+        switch (message) {
+case Message.BlockRequest request -> requested(from.number(), request.block());
+case Message.BlockResponse response when response.byId() -> answered(from.number(), response.block());
+case Message.VoteMessage vote when vote.vote().subject().kind() == VoteKind.NOTARIZE
+                && from.keys().isOwn(vote.vote()) -> end(toSend, from.number(), vote.vote().subject().block());
+default -> {}
+}
     }
 
     private void requested(int peer, BlockId block) {

@@ -51,18 +51,19 @@ final class CheckedSteps {
         checkedStep(
                 running,
                 replicaInputs -> inbox.drainTo(input -> {
-                    if (input instanceof Input.Received received) {
+                    switch (input) {
+case Input.Received received -> {
                         if (node.isFromTwin(received.message())) {
                             return;
                         }
                         node.answers().handled(world.machine(received.from()).number(), received.message());
                         expectedVotes.addAll(expectedEvidence.expectedVotes(
                                 world.machine(received.from()), received.message(), running));
-                    } else if (input instanceof Input.Fired fired) {
-                        timers.add(fired.timer());
-                    } else if (input instanceof Input.Connected connected) {
-                        newPeers.add(connected.peer());
                     }
+case Input.Fired fired -> timers.add(fired.timer());
+case Input.Connected connected -> newPeers.add(connected.peer());
+default -> {}
+}
                     replicaInputs.accept(input);
                 }));
         // A node that stopped during the step has forgotten the votes.

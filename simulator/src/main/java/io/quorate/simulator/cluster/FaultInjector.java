@@ -40,26 +40,26 @@ final class FaultInjector {
     }
 
     private void begin(Fault fault) {
-        if (fault instanceof Fault.Partition partition) {
-            begin(partition);
-        } else if (fault instanceof Fault.MovingPartition moving) {
-            moving.phases().forEach(phase -> at(phase.fromMillis(), () -> begin(phase)));
-        } else if (fault instanceof Fault.RollingRestart rolling) {
-            restart(rolling);
-        } else if (fault instanceof Fault.OneWay oneWay) {
+        switch (fault) {
+case Fault.Partition partition -> begin(partition);
+case Fault.MovingPartition moving -> moving.phases().forEach(phase -> at(phase.fromMillis(), () -> begin(phase)));
+case Fault.RollingRestart rolling -> restart(rolling);
+case Fault.OneWay oneWay -> {
             each(oneWay.from(), oneWay.to(), world.network()::cut);
             at(oneWay.untilMillis(), () -> each(oneWay.from(), oneWay.to(), world.network()::restore));
-        } else if (fault instanceof Fault.Flapping flapping) {
-            flap(flapping);
-        } else if (fault instanceof Fault.BehindSentry behind) {
+        }
+case Fault.Flapping flapping -> flap(flapping);
+case Fault.BehindSentry behind -> {
             world.topology().restrictTo(behind.node(), behind.relay());
             at(behind.untilMillis(), () -> world.topology().endRestriction(behind.node()));
-        } else if (fault instanceof Fault.SlowPeer slow) {
+        }
+case Fault.SlowPeer slow -> {
             each(slow.node(), node -> world.network().addDelay(node.number(), slow.moreMillis() * 1_000));
             at(
                     slow.untilMillis(),
                     () -> each(slow.node(), node -> world.network().addDelay(node.number(), 0)));
-        } else if (fault instanceof Fault.BandwidthLimit narrow) {
+        }
+case Fault.BandwidthLimit narrow -> {
             each(narrow.node(), node -> {
                 world.network().limitBandwidth(node.number(), narrow.bytesPerSecond());
                 node.answers().excuseAll();
@@ -67,46 +67,38 @@ final class FaultInjector {
             at(
                     narrow.untilMillis(),
                     () -> each(narrow.node(), node -> world.network().limitBandwidth(node.number(), 0)));
-        } else if (fault instanceof Fault.Crash crash) {
-            each(crash.node(), node -> node.killSoon(crash));
-        } else if (fault instanceof Fault.PowerCut cut) {
+        }
+case Fault.Crash crash -> each(crash.node(), node -> node.killSoon(crash));
+case Fault.PowerCut cut -> {
             for (SimulatedNode node : world.machines()) {
                 Duration down = Duration.ofMillis(cut.downMillis()).plusMillis(random.below(SLOW_START.toMillis()));
                 node.kill(true, down, "loses power, as all do");
             }
-        } else if (fault instanceof Fault.ClockJump jump) {
-            each(jump.node(), node -> node.clock().jump(jump.byMillis()));
-        } else if (fault instanceof Fault.ClockDrift drift) {
-            each(
+        }
+case Fault.ClockJump jump -> each(jump.node(), node -> node.clock().jump(jump.byMillis()));
+case Fault.ClockDrift drift -> each(
                     drift.node(),
                     node -> node.clock().drift(drift.perMillion(), world.queue().now()));
-        } else if (fault instanceof Fault.SlowDisk slow) {
+case Fault.SlowDisk slow -> {
             each(slow.node(), node -> node.steps().setSyncTime(slow.syncMillis() * 1_000));
             at(slow.untilMillis(), () -> each(slow.node(), node -> node.steps().setSyncTime(0)));
-        } else if (fault instanceof Fault.StalledDisk stalled) {
-            each(stalled.node(), node -> node.stallDisk(stalled.untilMillis() * 1_000));
-        } else if (fault instanceof Fault.DamagedHistory damaged) {
-            each(damaged.node(), node -> node.history().damage(damaged.every()));
-        } else if (fault instanceof Fault.DiskFull full) {
-            each(full.node(), node -> node.fillDisk(Duration.ofMillis(full.downMillis())));
-        } else if (fault instanceof Fault.BitRot rot) {
-            each(rot.node(), node -> node.diskChanges().corruptJournal());
-        } else if (fault instanceof Fault.Checkpoints checkpoints) {
-            world.machines().forEach(node -> node.deferredState().checkpointEvery(checkpoints.blocks()));
-        } else if (fault instanceof Fault.CorruptCheckpoint rot) {
-            each(rot.node(), node -> node.diskChanges().corruptCheckpoint(Duration.ofMillis(rot.downMillis())));
-        } else if (fault instanceof Fault.SnapshotJoin join) {
-            each(join.node(), node -> node.sync().ifPresent(sync -> sync.rejoin(Duration.ofMillis(join.downMillis()))));
-        } else if (fault instanceof Fault.SyncCrash crash) {
-            each(crash.node(), node -> node.sync().ifPresent(sync -> sync.plan(crash)));
-        } else if (fault instanceof Fault.SnapshotServerFault faulty) {
-            each(
+        }
+case Fault.StalledDisk stalled -> each(stalled.node(), node -> node.stallDisk(stalled.untilMillis() * 1_000));
+case Fault.DamagedHistory damaged -> each(damaged.node(), node -> node.history().damage(damaged.every()));
+case Fault.DiskFull full -> each(full.node(), node -> node.fillDisk(Duration.ofMillis(full.downMillis())));
+case Fault.BitRot rot -> each(rot.node(), node -> node.diskChanges().corruptJournal());
+case Fault.Checkpoints checkpoints -> world.machines().forEach(node -> node.deferredState().checkpointEvery(checkpoints.blocks()));
+case Fault.CorruptCheckpoint rot -> each(rot.node(), node -> node.diskChanges().corruptCheckpoint(Duration.ofMillis(rot.downMillis())));
+case Fault.SnapshotJoin join -> each(join.node(), node -> node.sync().ifPresent(sync -> sync.rejoin(Duration.ofMillis(join.downMillis()))));
+case Fault.SyncCrash crash -> each(crash.node(), node -> node.sync().ifPresent(sync -> sync.plan(crash)));
+case Fault.SnapshotServerFault faulty -> each(
                     faulty.node(),
                     node -> node.sync().ifPresent(sync -> sync.server().behave(faulty.behavior())));
-        } else if (fault instanceof Fault.DiskLost lost) {
+case Fault.DiskLost lost -> {
             Duration down = Duration.ofMillis(lost.downMillis());
             each(lost.node(), node -> node.diskChanges().replaceDisk(down, "loses its disk", DiskCopy.EMPTY));
-        } else if (fault instanceof Fault.StaleCopy stale) {
+        }
+case Fault.StaleCopy stale -> {
             Duration down = Duration.ofMillis(stale.downMillis());
             each(stale.node(), node -> {
                 DiskCopy copy = node.diskChanges().copyDisk();
@@ -114,40 +106,38 @@ final class FaultInjector {
                         stale.atMillis(),
                         () -> node.diskChanges().replaceDisk(down, "is stopped for an old copy of its disk", copy));
             });
-        } else if (fault instanceof Fault.Moved moved) {
-            each(moved.node(), node -> node.diskChanges().move(Duration.ofMillis(moved.downMillis())));
-        } else if (fault instanceof Fault.LateLink late) {
+        }
+case Fault.Moved moved -> each(moved.node(), node -> node.diskChanges().move(Duration.ofMillis(moved.downMillis())));
+case Fault.LateLink late -> {
             world.topology().restrictTo(late.node(), late.node());
             at(late.untilMillis(), () -> world.topology().endRestriction(late.node()));
-        } else if (fault instanceof Fault.OfSigner ofSigner) {
-            disturb(world.signer(ofSigner.node()).orElseThrow(), ofSigner);
-        } else if (fault instanceof Fault.Burst burst) {
-            world.clients().burst(burst.node(), burst.transactions());
-        } else if (fault instanceof Fault.OfApplication ofApplication) {
-            world.clients().begin(ofApplication);
-        } else if (fault instanceof Fault.Leave leave) {
-            world.agenda().leave(leave.node(), leave.atMillis() + leave.awayMillis());
-        } else if (fault instanceof Fault.Rotation rotation) {
-            world.operators().rotate(rotation.node());
-        } else if (fault instanceof Fault.Governance governance) {
-            world.agenda().add(governance.motion());
         }
+case Fault.OfSigner ofSigner -> disturb(world.signer(ofSigner.node()).orElseThrow(), ofSigner);
+case Fault.Burst burst -> world.clients().burst(burst.node(), burst.transactions());
+case Fault.OfApplication ofApplication -> world.clients().begin(ofApplication);
+case Fault.Leave leave -> world.agenda().leave(leave.node(), leave.atMillis() + leave.awayMillis());
+case Fault.Rotation rotation -> world.operators().rotate(rotation.node());
+case Fault.Governance governance -> world.agenda().add(governance.motion());
+// These describe the whole run, and are read when it is set up.
+case Fault.Graph _, Fault.StandIns _, Fault.Move _, Fault.OnlyTimely _, Fault.SlowStep _, Fault.Restarts _, Fault.LongSignatures _, Fault.Uplinks _, Fault.Processors _, Fault.Pruning _ -> {}
+}
     }
 
     private void disturb(SimulatedSigner signer, Fault.OfSigner fault) {
-        if (fault instanceof Fault.SlowSigner slow) {
+        switch (fault) {
+case Fault.SlowSigner slow -> {
             signer.slowDown(1_000 * slow.maxMillis());
             at(slow.untilMillis(), () -> signer.slowDown(0));
-        } else if (fault instanceof Fault.SignerCrash crash) {
-            signer.killSoon(crash);
-        } else if (fault instanceof Fault.SignerTakeovers takeovers) {
+        }
+case Fault.SignerCrash crash -> signer.killSoon(crash);
+case Fault.SignerTakeovers takeovers -> {
             for (long time = takeovers.fromMillis(); time < takeovers.untilMillis(); time += takeovers.periodMillis()) {
                 at(time, signer::disconnect);
             }
-        } else if (fault instanceof Fault.HostileNode hostile
-                && !world.scenario().isHonest(hostile.node())) {
-            new SignerIntruder(world, world.machine(hostile.node()), signer).attack(hostile.floods());
         }
+case Fault.HostileNode hostile when !world.scenario().isHonest(hostile.node()) -> new SignerIntruder(world, world.machine(hostile.node()), signer).attack(hostile.floods());
+case Fault.HostileNode _ -> {}
+}
     }
 
     private void restart(Fault.RollingRestart rolling) {

@@ -31,45 +31,31 @@ public class Trace implements RunObserver {
 
     /** A short description of a message. */
     public static String describe(Message message) {
-        if (message instanceof Message.ProposalMessage proposalMessage) {
-            return "proposal " + proposalMessage.proposal().vote().subject() + " by "
+        return switch (message) {
+case Message.ProposalMessage proposalMessage -> "proposal " + proposalMessage.proposal().vote().subject() + " by "
                     + proposalMessage.proposal().vote().validator();
-        } else if (message instanceof Message.CompactProposal compact) {
-            return "compact proposal " + compact.vote().subject() + " by "
+case Message.CompactProposal compact -> "compact proposal " + compact.vote().subject() + " by "
                     + compact.vote().validator();
-        } else if (message instanceof Message.BlockTransactions part) {
-            return "delivers " + part.transactions().size() + " transactions of block "
+case Message.BlockTransactions part -> "delivers " + part.transactions().size() + " transactions of block "
                     + part.block().shortHex();
-        } else if (message instanceof Message.VoteMessage cast) {
-            return "vote " + cast.vote().subject() + " by " + cast.vote().validator();
-        } else if (message instanceof Message.CertificateMessage certified) {
-            return "certificate " + certified.certificate().subject() + " of "
+case Message.VoteMessage cast -> "vote " + cast.vote().subject() + " by " + cast.vote().validator();
+case Message.CertificateMessage certified -> "certificate " + certified.certificate().subject() + " of "
                     + certified.certificate().signers();
-        } else if (message instanceof Message.TransactionsMessage batch) {
-            return "forwards " + batch.transactions().size() + " transactions";
-        } else if (message instanceof Message.StatusMessage reported) {
-            return "status " + reported.status().round() + " height "
+case Message.TransactionsMessage batch -> "forwards " + batch.transactions().size() + " transactions";
+case Message.StatusMessage reported -> "status " + reported.status().round() + " height "
                     + reported.status().finalizedHeight();
-        } else if (message instanceof Message.VoteRequest request) {
-            return "requests votes " + request.round();
-        } else if (message instanceof Message.BlockRequest request) {
-            return (request.isPartial() ? "requests transactions of block " : "requests block ")
+case Message.VoteRequest request -> "requests votes " + request.round();
+case Message.BlockRequest request -> (request.isPartial() ? "requests transactions of block " : "requests block ")
                     + request.block().shortHex();
-        } else if (message instanceof Message.RangeRequest request) {
-            return "requests " + request.count() + " blocks from " + request.from();
-        } else if (message instanceof Message.EvidenceMessage evidenceMessage) {
-            return "accuses " + evidenceMessage.evidence().accused() + " in "
+case Message.RangeRequest request -> "requests " + request.count() + " blocks from " + request.from();
+case Message.EvidenceMessage evidenceMessage -> "accuses " + evidenceMessage.evidence().accused() + " in "
                     + evidenceMessage.evidence().round();
-        }
-        if (message instanceof Message.HistoryRequest request) {
-            return "requests its votes above " + request.query().above();
-        } else if (message instanceof Message.HistoryResponse response) {
-            return "reports " + response.answer().votes().size() + " votes";
-        } else if (message instanceof Message.SnapshotMessage snapshot) {
-            return (SnapshotContent.expectsReply(snapshot.content()) ? "snapshot request" : "snapshot reply") + " of "
+case Message.HistoryRequest request -> "requests its votes above " + request.query().above();
+case Message.HistoryResponse response -> "reports " + response.answer().votes().size() + " votes";
+case Message.SnapshotMessage snapshot -> (SnapshotContent.expectsReply(snapshot.content()) ? "snapshot request" : "snapshot reply") + " of "
                     + snapshot.content().length + " bytes";
-        }
-        return "delivers " + ((Message.BlockResponse) message).block();
+case Message.BlockResponse response -> "delivers " + response.block();
+};
     }
 
     @Override

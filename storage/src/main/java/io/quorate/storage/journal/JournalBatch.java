@@ -53,48 +53,15 @@ final class JournalBatch {
     }
 
     void add(Entry entry) {
-        entry.accept(new Encoder());
-    }
-
-    private final class Encoder implements Entry.Visitor {
-        @Override
-        public void onSigned(Entry.Signed entry) {
-            add(SIGNED, StoredForms.encode(entry.vote()));
-        }
-
-        @Override
-        public void onHeld(Entry.Held entry) {
-            add(HELD, StoredForms.encode(entry.certificate()));
-        }
-
-        @Override
-        public void onStored(Entry.Stored entry) {
-            add(STORED, StoredForms.encode(entry.block()));
-        }
-
-        @Override
-        public void onPooledEvidence(Entry.PooledEvidence entry) {
-            add(EVIDENCE, StoredForms.encode(entry.evidence()));
-        }
-
-        @Override
-        public void onSilenced(Entry.Silenced entry) {
-            add(SILENCED, Records.key(entry.epoch()));
-        }
-
-        @Override
-        public void onResumed(Entry.Resumed entry) {
-            add(RESUMED, Records.key(entry.round()));
-        }
-
-        @Override
-        public void onDoubt(Entry.Doubt entry) {
-            add(RESUMED, Records.key(DOUBT));
-        }
-
-        @Override
-        public void onFloor(Entry.Floor entry) {
-            add(FLOOR, Records.key(entry.round()));
+        switch (entry) {
+            case Entry.Signed signed -> add(SIGNED, StoredForms.encode(signed.vote()));
+            case Entry.Held held -> add(HELD, StoredForms.encode(held.certificate()));
+            case Entry.Stored stored -> add(STORED, StoredForms.encode(stored.block()));
+            case Entry.PooledEvidence pooled -> add(EVIDENCE, StoredForms.encode(pooled.evidence()));
+            case Entry.Silenced silenced -> add(SILENCED, Records.key(silenced.epoch()));
+            case Entry.Resumed resumed -> add(RESUMED, Records.key(resumed.round()));
+            case Entry.Doubt _ -> add(RESUMED, Records.key(DOUBT));
+            case Entry.Floor floor -> add(FLOOR, Records.key(floor.round()));
         }
     }
 

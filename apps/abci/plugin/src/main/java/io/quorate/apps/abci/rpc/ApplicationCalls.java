@@ -228,17 +228,13 @@ final class ApplicationCalls implements AdapterService.Listener {
 
     /** The Cosmos SDK recognises a duplicate, a long transaction and a full pool by the first words of these texts. */
     private static TxResult checked(TxAdmission admission) {
-        if (admission instanceof TxAdmission.Checked checked) {
-            return checked.result();
-        } else if (admission instanceof TxAdmission.Duplicate) {
-            throw CometException.failed("tx already exists in cache");
-        } else if (admission instanceof TxAdmission.TooLarge limit) {
-            throw CometException.failed("tx too large: the limit is " + limit.maxBytes() + " bytes");
-        } else if (admission instanceof TxAdmission.TooMuchGas limit) {
-            throw CometException.failed("tx wants too much gas: the limit of a block is " + limit.maxGas());
-        } else if (admission instanceof TxAdmission.Unavailable unavailable) {
-            throw CometException.unavailable(unavailable.reason());
-        }
-        throw CometException.unavailable("mempool is full: retry later, or use another member's adapter");
+        return switch (admission) {
+case TxAdmission.Checked checked -> checked.result();
+case TxAdmission.Duplicate _ -> throw CometException.failed("tx already exists in cache");
+case TxAdmission.TooLarge limit -> throw CometException.failed("tx too large: the limit is " + limit.maxBytes() + " bytes");
+case TxAdmission.TooMuchGas limit -> throw CometException.failed("tx wants too much gas: the limit of a block is " + limit.maxGas());
+case TxAdmission.Unavailable unavailable -> throw CometException.unavailable(unavailable.reason());
+case TxAdmission.PoolFull _ -> throw CometException.unavailable("mempool is full: retry later, or use another member's adapter");
+};
     }
 }

@@ -51,7 +51,6 @@
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
     <japicmp.version>1.1.0</japicmp.version>
-    <asm.version>9.11.1</asm.version>
     <bytebuddy.version>1.18.18</bytebuddy.version>
     <jspecify.version>1.0.1</jspecify.version>
     <jazzer.version>0.30.0</jazzer.version>
@@ -61,7 +60,6 @@
     <palantir-format.version>2.103.0</palantir-format.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <ipkcs11wrapper.version>1.0.9</ipkcs11wrapper.version>
-    <jna.version>5.19.1</jna.version>
     <accp.version>2.5.0</accp.version>
     <!-- 4.37 generates code that falls through the cases of a switch, which -Xlint and -Werror refuse. -->
     <protobuf.version>4.36.2</protobuf.version>
@@ -133,11 +131,6 @@
             <artifactId>jaxb-runtime</artifactId>
           </exclusion>
         </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.ow2.asm</groupId>
-        <artifactId>asm-commons</artifactId>
-        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>com.standardwebhooks</groupId>
@@ -386,11 +379,6 @@
         <groupId>org.apache.httpcomponents.core5</groupId>
         <artifactId>httpcore5</artifactId>
         <version>${httpcore.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>net.java.dev.jna</groupId>
-        <artifactId>jna</artifactId>
-        <version>${jna.version}</version>
       </dependency>
       <dependency>
         <groupId>org.xipki</groupId>

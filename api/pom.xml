@@ -38,10 +38,6 @@
       <artifactId>gson</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm-commons</artifactId>
-    </dependency>
   </dependencies>
   <build>
     <resources>

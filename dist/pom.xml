@@ -184,22 +184,6 @@
             </configuration>
           </execution>
           <execution>
-            <id>jna</id>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <phase>${packages.phase}</phase>
-            <configuration>
-              <descriptors>
-                <descriptor>src/assembly/jna.xml</descriptor>
-              </descriptors>
-              <outputDirectory>${project.build.directory}/distribution</outputDirectory>
-              <finalName>jna-${jna.version}</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-            </configuration>
-          </execution>
-          <execution>
             <!-- After packaging, so that scripts/quorate, which only packages, does not wait for it. -->
             <id>distribution</id>
             <goals>

@@ -80,10 +80,6 @@
       <artifactId>netty-codec-http</artifactId>
     </dependency>
     <dependency>
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.xipki</groupId>
       <artifactId>ipkcs11wrapper</artifactId>
     </dependency>

@@ -24,7 +24,6 @@
       <excludes>
         <exclude>rocksdbjni-*.jar</exclude>
         <exclude>ipkcs11wrapper-*.jar</exclude>
-        <exclude>jna-*.jar</exclude>
       </excludes>
     </fileSet>
     <fileSet>

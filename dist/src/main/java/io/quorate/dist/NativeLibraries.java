@@ -15,11 +15,11 @@ import java.util.Map;
  */
 public final class NativeLibraries {
     /** The names that the libraries have for a processor. */
-    private record Names(String netty, String rocks, String jna) {}
+    private record Names(String netty, String rocks) {}
 
     private static final Map<String, Names> PROCESSORS = Map.of(
-            "amd64", new Names("x86_64", "linux64", "linux-x86-64"),
-            "aarch64", new Names("aarch_64", "linux-aarch64", "linux-aarch64"));
+            "amd64", new Names("x86_64", "linux64"),
+            "aarch64", new Names("aarch_64", "linux-aarch64"));
 
     private NativeLibraries() {}
 
@@ -36,7 +36,6 @@ public final class NativeLibraries {
         Path directory = Files.createDirectories(Path.of(arguments[0]).toAbsolutePath());
         unpack("META-INF/native/libnetty_transport_native_epoll_" + names.netty() + ".so", "", directory);
         unpack("META-INF/native/libnetty_tcnative_linux_" + names.netty() + ".so", "", directory);
-        unpack("com/sun/jna/" + names.jna() + "/libjnidispatch.so", "", directory);
         // Corretto has a jar for each processor, with the same file name in all.
         unpack(
                 "com/amazon/corretto/crypto/provider/libamazonCorrettoCryptoProvider.so",

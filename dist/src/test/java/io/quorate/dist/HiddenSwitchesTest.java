@@ -24,9 +24,9 @@ class HiddenSwitchesTest {
                         find(
                                 "\\b(System(\\.|::)getPropert|Boolean(\\.|::)getBoolean|Integer(\\.|::)getInteger|Long(\\.|::)getLong)[^,;\\n]*?[,;\\n)]"))
                 .filteredOn(use -> !use.matches("\\w+: System.getProperty\\(\"(java|os|sun|user)\\..*"))
-                // They set a property of their library.
+                // It sets a property of its library.
                 .containsExactlyInAnyOrder(
-                        "CLibrary: System.getProperties()", "CorrettoProvider: System.getProperties()");
+                        "CorrettoProvider: System.getProperties()");
     }
 
     @Test

@@ -8,14 +8,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.commons.ClassRemapper;
-import org.objectweb.asm.commons.Remapper;
+import java.util.regex.Pattern;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.constantpool.StringEntry;
+import java.lang.classfile.constantpool.Utf8Entry;
+import java.util.ArrayList;
 
 /** Follows the references between the classes of a jar, without running any of them. Stateless. */
 final class JarReferences {
+    /** Copies only what a class needs to run, so that the copy's constant pool has no leftovers. */
+    private static final ClassFile COPIER = ClassFile.of(
+            ClassFile.ConstantPoolSharingOption.NEW_POOL,
+            ClassFile.DebugElementsOption.DROP_DEBUG,
+            ClassFile.StackMapsOption.DROP_STACK_MAPS,
+            ClassFile.AttributesProcessingOption.DROP_UNKNOWN_ATTRIBUTES);
+
+    private static final Pattern CLASS_IN_DESCRIPTOR = Pattern.compile("L([^;<.:]+)[;<]");
+
     private JarReferences() {}
 
     /**
@@ -50,20 +64,29 @@ final class JarReferences {
 
     /** The binary names in the declarations and the code of a class. An inlined constant refers to no class. */
     static Set<String> of(byte[] classFile) {
-        Set<String> names = new TreeSet<>();
-        Remapper collector = new Remapper(Opcodes.ASM9) {
-            @Override
-            public String map(String internalName) {
-                names.add(internalName.replace('/', '.'));
-                return internalName;
-            }
-        };
+        ClassModel copy;
         try {
-            new ClassReader(classFile).accept(new ClassRemapper(new ClassWriter(0), collector), ClassReader.SKIP_DEBUG);
+            copy = COPIER.parse(COPIER.transformClass(
+                    COPIER.parse(classFile), ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL)));
         } catch (RuntimeException malformed) {
             // The JVM judges such a class when the module uses it, with the same result in every release.
             return Set.of();
         }
+        Set<String> names = new TreeSet<>();
+        Set<String> descriptors = new TreeSet<>();
+        List<String> literals = new ArrayList<>();
+        for (PoolEntry entry : copy.constantPool()) {
+            switch (entry) {
+                case ClassEntry type when !type.asInternalName().startsWith("[") -> names.add(type.asInternalName().replace('/', '.'));
+                case StringEntry literal -> literals.add(literal.stringValue());
+                case Utf8Entry text -> descriptors.add(text.stringValue());
+                default -> {}
+            }
+        }
+        literals.forEach(descriptors::remove);
+        descriptors.stream()
+                .flatMap(text -> CLASS_IN_DESCRIPTOR.matcher(text).results())
+                .forEach(found -> names.add(found.group(1).replace('/', '.')));
         return names;
     }
 }

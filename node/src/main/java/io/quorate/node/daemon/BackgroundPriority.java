@@ -26,7 +26,7 @@ final class BackgroundPriority {
     /** Lowers the priorities relative to that of the calling thread. Calling it again does not lower them further. */
     static void apply() {
         try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/self/task"))) {
-            int own = CLibrary.function("getpriority").invokeInt(new Object[] {PRIO_PROCESS, 0});
+            int own = CLibrary.call("getpriority", PRIO_PROCESS, 0);
             for (Path thread : threads) {
                 String name = name(thread);
                 int increment = niceIncrement(name);
@@ -54,7 +54,7 @@ final class BackgroundPriority {
     }
 
     private static boolean setNice(int thread, int nice) {
-        return CLibrary.function("setpriority").invokeInt(new Object[] {PRIO_PROCESS, thread, nice}) == 0;
+        return CLibrary.call("setpriority", PRIO_PROCESS, thread, nice) == 0;
     }
 
     private static String name(Path thread) {

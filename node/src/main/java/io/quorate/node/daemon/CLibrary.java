@@ -1,23 +1,48 @@
 package io.quorate.node.daemon;
 
-import com.sun.jna.Function;
-import com.sun.jna.NativeLibrary;
-import java.nio.file.Path;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.util.stream.Stream;
 
-/** Finds functions of the C library. */
+/** Calls functions of the C library. Each call looks its function up, so none belongs into a loop that must be fast. */
 final class CLibrary {
     private CLibrary() {}
 
+    /** @throws UnsatisfiedLinkError if there is no function of this name */
+    static MemorySegment function(String name) {
+        return Linker.nativeLinker()
+                .defaultLookup()
+                .find(name)
+                .orElseThrow(() -> new UnsatisfiedLinkError("the C library has no function " + name));
+    }
+
     /**
-     * The function of this name.
+     * Calls a function, and returns its result as an {@code int}.
      *
-     * @throws LinkageError if there is none, or JNA's native code does not load
+     * @param arguments each is an {@code Integer}, a {@code Long}, or a {@link MemorySegment} for a pointer
+     * @throws UnsatisfiedLinkError if there is no function of this name
      */
-    static Function function(String name) {
-        // JNA unpacks its native code below the home directory, which is "?" for a user who has none.
-        if (!Path.of(System.getProperty("user.home")).isAbsolute()) {
-            System.getProperties().putIfAbsent("jna.tmpdir", System.getProperty("java.io.tmpdir"));
+    @SuppressWarnings("restricted") // the launcher enables native access
+    static int call(String name, Object... arguments) {
+        FunctionDescriptor type = FunctionDescriptor.of(
+                ValueLayout.JAVA_INT, Stream.of(arguments).map(CLibrary::layout).toArray(MemoryLayout[]::new));
+        try {
+            return (int) Linker.nativeLinker().downcallHandle(function(name), type).invokeWithArguments(arguments);
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException("a C function throws nothing", e);
         }
-        return NativeLibrary.getProcess().getFunction(name);
+    }
+
+    private static MemoryLayout layout(Object argument) {
+        return switch (argument) {
+            case Integer _ -> ValueLayout.JAVA_INT;
+            case Long _ -> ValueLayout.JAVA_LONG;
+            default -> ValueLayout.ADDRESS;
+        };
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.node.daemon;
 
-import com.sun.jna.NativeLong;
 import io.quorate.node.runtime.Node;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -50,7 +49,7 @@ final class ElasticMemory {
     /** By itself, glibc returns only the free memory at the end of an arena. */
     private void trim() {
         try {
-            CLibrary.function("malloc_trim").invokeInt(new Object[] {new NativeLong(0)});
+            CLibrary.call("malloc_trim", 0L);
         } catch (LinkageError e) {
             canTrim = false;
             LOG.debug("the C library keeps its free memory: {}", e.toString());

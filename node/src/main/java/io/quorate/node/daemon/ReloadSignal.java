@@ -42,14 +42,13 @@ public final class ReloadSignal {
         ACTION.complete(reload);
         failure.ifPresent(reason -> LoggerFactory.getLogger("quorate.node")
                 .warn(
-                        "SIGHUP is ignored and will not reload the settings ({}): set a writable directory without"
-                                + " noexec in QUORATE_JAVA_OPTS=-Djna.tmpdir=DIR",
+                        "SIGHUP is ignored and will not reload the settings ({}): restart the node instead",
                         reason.toString()));
     }
 
     private static void stopIgnoring() {
         // The default action would end the process if a signal came before Java's handler. Until then the handler is
         // getpid, a function that has no effect and is safe to call in a signal handler.
-        CLibrary.function("signal").invokeVoid(new Object[] {NUMBER, CLibrary.function("getpid")});
+        CLibrary.call("signal", NUMBER, CLibrary.function("getpid"));
     }
 }

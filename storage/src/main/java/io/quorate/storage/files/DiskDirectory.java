@@ -2,6 +2,8 @@ package io.quorate.storage.files;
 
 import io.quorate.storage.BasePath;
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -30,20 +32,10 @@ public record DiskDirectory(Path path, boolean readOnly) implements FileDirector
     @Override
     public Mapping map(String name) throws IOException {
         try (FileChannel file = FileChannel.open(path.resolve(name), StandardOpenOption.READ)) {
-            ByteBuffer bytes = file.map(FileChannel.MapMode.READ_ONLY, 0, Math.min(file.size(), Integer.MAX_VALUE));
-            return new Mapping(bytes, () -> unmap(bytes));
-        }
-    }
-
-    /** A deleted file takes disk space while it is mapped, and Java 17 has no public way to unmap it. */
-    private static void unmap(ByteBuffer bytes) {
-        try {
-            Class<?> unsafe = Class.forName("sun.misc.Unsafe");
-            var instance = unsafe.getDeclaredField("theUnsafe");
-            instance.setAccessible(true);
-            unsafe.getMethod("invokeCleaner", ByteBuffer.class).invoke(instance.get(null), bytes);
-        } catch (ReflectiveOperationException e) {
-            // The garbage collector unmaps it later.
+            // A deleted file takes disk space while it is mapped, so the garbage collector must not decide when that ends.
+            Arena arena = Arena.ofShared();
+            MemorySegment bytes = file.map(FileChannel.MapMode.READ_ONLY, 0, Math.min(file.size(), Integer.MAX_VALUE - 8), arena);
+            return new Mapping(bytes.asByteBuffer(), arena::close);
         }
     }
 

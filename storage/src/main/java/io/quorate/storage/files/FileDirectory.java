@@ -23,7 +23,7 @@ public interface FileDirectory {
     /**
      * A file in memory.
      *
-     * @param unmap releases the memory. Any later access to {@code bytes} crashes the process
+     * @param unmap releases the memory, and must run at most once. Any later access to {@code bytes} throws
      */
     record Mapping(ByteBuffer bytes, Runnable unmap) {}
 

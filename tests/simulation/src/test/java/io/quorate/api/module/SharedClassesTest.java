@@ -18,11 +18,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.MethodModel;
 
 /** Module jars see what they saw in 0.3.0: see compatibility.md, What module jars see. */
 class SharedClassesTest {
@@ -67,16 +65,12 @@ class SharedClassesTest {
     @Test
     void theCheckerReportsARemovedMethodAndAnAddedOne() throws IOException {
         String file = "io/quorate/chain/module/Names.class";
-        ClassWriter writer = new ClassWriter(0);
-        ClassVisitor remover = new ClassVisitor(Opcodes.ASM9, writer) {
-            @Override
-            public MethodVisitor visitMethod(int access, String name, String type, String generic, String[] thrown) {
-                return name.equals("local") ? null : super.visitMethod(access, name, type, generic, thrown);
-            }
-        };
-        new ClassReader(baseline.get(file)).accept(remover, 0);
+        ClassFile files = ClassFile.of();
+        byte[] changed = files.transformClass(
+                files.parse(baseline.get(file)),
+                ClassTransform.dropping(member -> member instanceof MethodModel method && method.methodName().equalsString("local")));
         Map<String, byte[]> with = Map.of(file, baseline.get(file));
-        Map<String, byte[]> without = Map.of(file, writer.toByteArray());
+        Map<String, byte[]> without = Map.of(file, changed);
 
         assertThat(changes(with, without)).containsPattern("REMOVED METHOD.* local\\(");
         assertThat(changes(without, with)).containsPattern("NEW METHOD.* local\\(");

@@ -161,7 +161,6 @@ class DistributionTest {
     void theDistributionRunsWithNativeLibrariesOfSupportedPlatformsOnly() throws Exception {
         assertThat(natives())
                 .contains(
-                        "libjnidispatch.so",
                         "librocksdbjni-linux64.so",
                         "librocksdbjni-linux-aarch64.so",
                         "libnetty_tcnative_linux_x86_64.so",

@@ -130,7 +130,7 @@ public final class VerifyCommand implements Callable<Integer> {
             }
         }
         byte[] content;
-        try (BufferedInputStream in = open(file.orElseThrow())) {
+        try (BufferedInputStream in = new BufferedInputStream(Files.newInputStream(file.orElseThrow()))) {
             // Options decide before the file's format does, or its author could choose an easier question.
             for (ReceiptCheck check : checks) {
                 boolean mayAnswer = expected.isEmpty() && asking.orElse(check).equals(check);
@@ -200,12 +200,6 @@ public final class VerifyCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw unreadable(file, e);
         }
-    }
-
-    /** The buffer asks its stream how much is available, which in Java 17 only a FileInputStream can say of a pipe. */
-    private static BufferedInputStream open(Path file) throws IOException {
-        boolean isPipe = Files.readAttributes(file, BasicFileAttributes.class).isOther();
-        return new BufferedInputStream(isPipe ? new FileInputStream(file.toFile()) : Files.newInputStream(file));
     }
 
     private static OperatorException unreadable(Path file, IOException cause) {

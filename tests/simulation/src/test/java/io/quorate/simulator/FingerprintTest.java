@@ -34,13 +34,11 @@ class FingerprintTest {
             .map(Scenario::seed)
             .toList();
 
-    private static final String OTHER_JAVA = "OTHER_JAVA_HOME";
     private static final List<String> EXPECTED = Fingerprints.of(SEEDS);
 
     @Test
     void anotherConfigurationOfThisJavaGivesTheSameRuns() throws IOException, InterruptedException {
-        assertThat(fingerprintsOn(
-                        Path.of(System.getProperty("java.home")),
+        assertThat(fingerprintsWith(
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UnlockExperimentalVMOptions",
                         "-XX:hashCode=2",
@@ -49,19 +47,15 @@ class FingerprintTest {
                 .isEqualTo(EXPECTED);
     }
 
+    /** A change of the protocol or the simulator may change this run, and then needs a new pin. A new Java must not. */
     @Test
-    void anotherJavaVersionGivesTheSameRuns() throws IOException, InterruptedException {
-        Optional<Path> other = otherJava();
-        assumeTrue(
-                other.isPresent(),
-                () -> "SKIPPED: there is no other Java from 17 on; install one under /usr/lib/jvm, or set " + OTHER_JAVA
-                        + " to its home");
-        assertThat(fingerprintsOn(other.orElseThrow())).as(other.toString()).isEqualTo(EXPECTED);
+    void thisJavaGivesThePinnedRun() {
+        assertThat(EXPECTED).startsWith("305 f1bd35403922cdc3", "93 18379");
     }
 
-    private static List<String> fingerprintsOn(Path home, String... flags) throws IOException, InterruptedException {
+    private static List<String> fingerprintsWith(String... flags) throws IOException, InterruptedException {
         List<String> command =
-                new ArrayList<>(List.of(home.resolve("bin").resolve("java").toString(), "-XX:+UseSerialGC"));
+                new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC"));
         command.addAll(List.of(flags));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Fingerprints.class.getName()));
         SEEDS.forEach(seed -> command.add(seed.toString()));
@@ -75,40 +69,5 @@ class FingerprintTest {
         } finally {
             process.destroy();
         }
-    }
-
-    private static Optional<Path> otherJava() throws IOException {
-        String configured = System.getenv(OTHER_JAVA);
-        if (configured != null) {
-            return Optional.of(Path.of(configured));
-        }
-        Path all = Path.of("/usr/lib/jvm");
-        if (!Files.isDirectory(all)) {
-            return Optional.empty();
-        }
-        try (Stream<Path> homes = Files.list(all)) {
-            return homes.filter(FingerprintTest::isAnother).sorted().findFirst();
-        }
-    }
-
-    /**
-     * Whether the JDK in a directory has another version than this one, and is recent enough, according to its
-     * release file.
-     */
-    private static boolean isAnother(Path home) {
-        Path release = home.resolve("release");
-        if (!Files.isExecutable(home.resolve("bin").resolve("java")) || !Files.isRegularFile(release)) {
-            return false;
-        }
-        Properties properties = new Properties();
-        try (Reader in = Files.newBufferedReader(release)) {
-            properties.load(in);
-        } catch (IOException e) {
-            return false;
-        }
-        String version = properties.getProperty("JAVA_VERSION", "").replace("\"", "");
-        return !version.isEmpty()
-                && Runtime.Version.parse(version).feature() >= 17
-                && Runtime.Version.parse(version).feature() != Runtime.version().feature();
     }
 }

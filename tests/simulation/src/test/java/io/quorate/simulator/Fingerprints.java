@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Prints the fingerprints of the given seeds. {@link FingerprintTest} runs this program with other Java runtimes. */
+/** Prints the fingerprints of the given seeds. {@link FingerprintTest} runs this program with other settings of Java. */
 final class Fingerprints {
     static final long VIEWS = 20;
 

@@ -10,6 +10,7 @@ import io.quorate.modules.values.StoredValue;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
+import io.quorate.crypto.hash.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -36,9 +37,6 @@ class DeterminismTest {
 
     private static final List<Long> SEEDS = List.of(4L, 5L);
 
-    /** Environment variable with the home of another Java version. */
-    private static final String OTHER_JAVA = "OTHER_JAVA_HOME";
-
     private static final List<String> EXPECTED = RandomChain.fingerprints(SEEDS, BLOCKS);
 
     /**
@@ -52,7 +50,7 @@ class DeterminismTest {
         String flags = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockExperimentalVMOptions -XX:hashCode=2"
                 + " -Duser.language=tr -Duser.country=TR -Dfile.encoding=ISO-8859-1 -Duser.timezone=Asia/Kathmandu";
 
-        assertThat(runJava(Path.of(System.getProperty("java.home")), flags, SEEDS))
+        assertThat(runJava(flags, SEEDS))
                 .isEqualTo(EXPECTED);
     }
 
@@ -60,23 +58,14 @@ class DeterminismTest {
     @Test
     @Tag("nightly-searches")
     void theInterpreterGivesTheSameRoots() throws IOException, InterruptedException {
-        assertThat(runJava(Path.of(System.getProperty("java.home")), "-Xint", SEEDS.subList(0, 1)))
+        assertThat(runJava("-Xint", SEEDS.subList(0, 1)))
                 .isEqualTo(EXPECTED.subList(0, EXPECTED.size() / SEEDS.size()));
     }
 
-    /** Another Java version may differ in its collections, text and arithmetic. */
+    /** Another Java version may differ in its collections, text and arithmetic. Java 17 has given this digest. */
     @Test
-    @Tag("full")
-    void anotherJavaVersionGivesTheSameRoots() throws IOException, InterruptedException {
-        Optional<Path> other = otherJava();
-        assumeTrue(
-                other.isPresent(),
-                () -> "SKIPPED: there is no other Java from 17 on; install one under /usr/lib/jvm, or set " + OTHER_JAVA
-                        + " to its home");
-
-        assertThat(runJava(other.orElseThrow(), "-XX:+UseSerialGC", SEEDS))
-                .as(other.orElseThrow().toString())
-                .isEqualTo(EXPECTED);
+    void thisJavaGivesThePinnedRoots() {
+        assertThat(Sha256.hash(String.join("\n", EXPECTED).getBytes(StandardCharsets.UTF_8)).toHex()).isEqualTo("c510495ebc8395d017cf96b2e65b416bc3cbdfab385f2e8f593ab560eaea14dc");
     }
 
     @Test
@@ -94,42 +83,10 @@ class DeterminismTest {
         assertThat(ends).hasSize(2 * SEEDS.size());
     }
 
-    private static Optional<Path> otherJava() throws IOException {
-        String named = System.getenv(OTHER_JAVA);
-        if (named != null) {
-            return Optional.of(Path.of(named));
-        }
-        Path all = Path.of("/usr/lib/jvm");
-        if (!Files.isDirectory(all)) {
-            return Optional.empty();
-        }
-        try (Stream<Path> homes = Files.list(all)) {
-            return homes.filter(DeterminismTest::isOtherVersion).sorted().findFirst();
-        }
-    }
-
-    /** Whether a JDK has another version than this one, and is new enough to run the test. */
-    private static boolean isOtherVersion(Path home) {
-        Path release = home.resolve("release");
-        if (!Files.isExecutable(home.resolve("bin").resolve("java")) || !Files.isRegularFile(release)) {
-            return false;
-        }
-        Properties properties = new Properties();
-        try (Reader in = Files.newBufferedReader(release)) {
-            properties.load(in);
-        } catch (IOException e) {
-            return false;
-        }
-        String version = properties.getProperty("JAVA_VERSION", "").replace("\"", "");
-        return !version.isEmpty()
-                && Runtime.Version.parse(version).feature() >= 17
-                && Runtime.Version.parse(version).feature() != Runtime.version().feature();
-    }
-
-    private static List<String> runJava(Path home, String flags, List<Long> seeds)
+    private static List<String> runJava(String flags, List<Long> seeds)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
-        command.add(home.resolve("bin").resolve("java").toString());
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of(flags.split(" ", -1)));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), RandomChain.class.getName()));
         command.add(Integer.toString(BLOCKS));

@@ -67,7 +67,7 @@ final class AdmissionRules {
                         last,
                         time,
                         SubmitEvidence.decode(Operation.envelope(
-                                                transaction.operations().get(0))
+                                                transaction.operations().getFirst())
                                         .getCall())
                                 .evidence());
             }
@@ -94,7 +94,7 @@ final class AdmissionRules {
             return usedUp;
         }
         Optional<GovernanceProto.SignedOwnerRequest> signed =
-                Governance.signedRequest(transaction.operations().get(0));
+                Governance.signedRequest(transaction.operations().getFirst());
         if (signed.isPresent()) {
             GovernanceProto.OwnerRequest request =
                     OwnerRequests.decode(signed.get().getRequest());

@@ -124,7 +124,7 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
             return false;
         }
         try {
-            CodedInputStream call = Operation.envelope(transaction.operations().get(0))
+            CodedInputStream call = Operation.envelope(transaction.operations().getFirst())
                     .getCall()
                     .newCodedInput();
             int tag = call.readTag();

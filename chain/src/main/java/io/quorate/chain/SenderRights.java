@@ -57,7 +57,7 @@ final class SenderRights {
                 || SubmitEvidence.isAloneIn(transaction)
                 || (OnlyOperation.isFor(Members.MODULE, transaction)
                         && InstanceKeyRules.isRevocation(
-                                transaction.operations().get(0)))) {
+                                transaction.operations().getFirst()))) {
             return Share.Kind.GOVERNANCE;
         }
         return modules.isPresent() && modules.get().isPrepaid(transaction) ? Share.Kind.PREPAID : Share.Kind.GENERAL;

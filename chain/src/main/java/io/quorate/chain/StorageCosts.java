@@ -42,7 +42,7 @@ final class StorageCosts {
         if (kind != Share.Kind.GOVERNANCE) {
             return List.of(Payer.general(member));
         }
-        String governing = Governance.ownerRequest(transaction.operations().get(0))
+        String governing = Governance.ownerRequest(transaction.operations().getFirst())
                 .map(OwnerRequest::getMember)
                 .orElse(member);
         return List.of(Payer.general(member), Payer.governance(governing));
@@ -73,7 +73,7 @@ final class StorageCosts {
             return Optional.of(general);
         }
         boolean succeeded = result instanceof TransactionResult.Ok;
-        byte[] operation = transaction.operations().get(0);
+        byte[] operation = transaction.operations().getFirst();
         Optional<OwnerRequest> request = Governance.ownerRequest(operation);
         if (request.isPresent()) {
             String owner = request.get().getMember();

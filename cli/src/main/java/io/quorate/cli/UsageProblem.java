@@ -30,7 +30,7 @@ record UsageProblem(ParameterException failure, List<String> words, List<String>
     private String problem() {
         if (failure instanceof UnmatchedArgumentException unmatched
                 && !unmatched.getUnmatched().isEmpty()) {
-            String word = unmatched.getUnmatched().get(0);
+            String word = unmatched.getUnmatched().getFirst();
             return word.startsWith("-") ? unknownOption(word) : unexpected(word);
         }
         // Picocli reports a missing option before an unknown one, which may be the same option misspelt.

@@ -30,7 +30,7 @@ class MainTest {
     private CommandResult run(String... words) {
         return run(
                 (config, keys, reloadConfig) -> {
-                    var unused = keys.get();
+                    var _ = keys.get();
                     started.add(config);
                 },
                 words);

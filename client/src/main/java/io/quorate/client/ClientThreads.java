@@ -87,7 +87,7 @@ final class ClientThreads {
 
     /** Runs a task that does not block after a delay. */
     static void after(Duration delay, Runnable task) {
-        var unused = beginRequest().schedule(delay, () -> {
+        var _ = beginRequest().schedule(delay, () -> {
             endRequest();
             task.run();
         });

@@ -227,7 +227,7 @@ final class FailoverCall {
         lagging.forEach(earlier -> failures.remove(earlier.refusal()));
         lagging.clear();
         CompletableFuture<Boolean> pause = new CompletableFuture<>();
-        var unused = pause.thenRunAsync(() -> tryNodes(nodes.iterator()), executor)
+        var _ = pause.thenRunAsync(() -> tryNodes(nodes.iterator()), executor)
                 .handle((done, failure) -> failure != null && outcome.completeExceptionally(failure));
         ClientThreads.after(Duration.ofMillis(LAG_PAUSE_MILLIS), () -> pause.complete(true));
     }
@@ -452,7 +452,7 @@ final class FailoverCall {
                 .or(() -> failures.stream()
                         .filter(RpcErrorException.class::isInstance)
                         .findFirst())
-                .orElseGet(() -> failures.get(failures.size() - 1));
+                .orElseGet(() -> failures.getLast());
         failures.remove(reported);
         failures.forEach(reported::addSuppressed);
         return reported;
@@ -500,8 +500,8 @@ final class FailoverCall {
             fail(e);
             return;
         }
-        var unused = outcome.whenComplete((result, failure) -> posted.cancel(false));
-        var unusedToo = posted.handleAsync(
+        var _ = outcome.whenComplete((result, failure) -> posted.cancel(false));
+        var _ = posted.handleAsync(
                         (response, failure) -> {
                             if (failure instanceof IOException unanswered) {
                                 onFailure.accept(unanswered);

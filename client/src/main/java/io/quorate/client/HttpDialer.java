@@ -200,7 +200,7 @@ final class HttpDialer {
         }
 
         <T> void after(CompletableFuture<T> step, DialStep<T> next, UnaryOperator<Throwable> explain) {
-            var unused = step.whenComplete((result, failure) -> {
+            var _ = step.whenComplete((result, failure) -> {
                 try {
                     if (failure == null) {
                         next.run(result);
@@ -214,7 +214,7 @@ final class HttpDialer {
         }
 
         private void unlessOpened(Runnable cleanUp) {
-            var unused = opened.whenComplete((connection, failure) -> {
+            var _ = opened.whenComplete((connection, failure) -> {
                 if (failure != null) {
                     cleanUp.run();
                 }
@@ -228,7 +228,7 @@ final class HttpDialer {
                     reactor.connect(server, address, null, Timeout.DISABLED, null, new Completing<>(connected));
             return () -> {
                 connecting.cancel(true);
-                var unused = connected.thenAccept(HttpDialer::close);
+                var _ = connected.thenAccept(HttpDialer::close);
             };
         };
     }

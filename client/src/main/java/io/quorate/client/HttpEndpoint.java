@@ -173,7 +173,7 @@ final class HttpEndpoint {
             pending.add(this);
             // A second future, so that the request has ended before the caller continues, and perhaps exits.
             CompletableFuture<Response> result = new CompletableFuture<>();
-            var unused = outcome.whenComplete((response, failure) -> {
+            var _ = outcome.whenComplete((response, failure) -> {
                 timer.cancel(false);
                 pending.remove(this);
                 ClientThreads.endRequest();
@@ -204,7 +204,7 @@ final class HttpEndpoint {
         private void connect() {
             CompletableFuture<IOSession> opening = dialer.open(threads);
             onFailure(() -> opening.cancel(false));
-            var unused = opening.whenComplete((connection, failure) -> {
+            var _ = opening.whenComplete((connection, failure) -> {
                 if (failure != null) {
                     outcome.completeExceptionally(failure);
                     return;
@@ -238,7 +238,7 @@ final class HttpEndpoint {
                 if (!begin(next, connection)) {
                     return;
                 }
-                var unused = next.start().whenComplete((response, failure) -> {
+                var _ = next.start().whenComplete((response, failure) -> {
                     if (failure != null && !reused && !outcome.isDone()) {
                         dialer.avoid(connection);
                     }
@@ -292,7 +292,7 @@ final class HttpEndpoint {
         }
 
         private void onFailure(Runnable cleanUp) {
-            var unused = outcome.whenComplete((response, failure) -> {
+            var _ = outcome.whenComplete((response, failure) -> {
                 if (failure != null) {
                     cleanUp.run();
                 }

@@ -167,7 +167,7 @@ public record QuorateClient(RpcConnection connection) implements AutoCloseable {
                 throw new CompletionException(e);
             }
         });
-        var unused = submitted.whenComplete((submission, failure) -> call.cancel(false));
+        var _ = submitted.whenComplete((submission, failure) -> call.cancel(false));
         return submitted;
     }
 

@@ -218,7 +218,7 @@ public final class RpcConnection implements AutoCloseable {
 
     /** Makes the next call begin at another node, if there is one. */
     public void failOver() {
-        session.avoid(session.inFailoverOrder().get(0));
+        session.avoid(session.inFailoverOrder().getFirst());
     }
 
     /** Leaves the node whose error a check has refuted. The check may have moved on to another one, which is not to blame. */
@@ -285,7 +285,7 @@ public final class RpcConnection implements AutoCloseable {
 
     /** The URL of the node that calls go to. */
     public URI url() {
-        return session.inFailoverOrder().get(0).url();
+        return session.inFailoverOrder().getFirst().url();
     }
 
     /** The URLs of all nodes. */
@@ -392,7 +392,7 @@ public final class RpcConnection implements AutoCloseable {
      */
     public CompletableFuture<List<JsonNode>> callInOrder(String method, List<ObjectNode> calls, Executor executor) {
         Duration limit = min(timeout, remaining());
-        return new FailoverCall(session, consistency, method, calls.get(0), limit, Duration.ZERO, executor)
+        return new FailoverCall(session, consistency, method, calls.getFirst(), limit, Duration.ZERO, executor)
                 .startWith(calls.subList(1, calls.size()))
                 .thenApply(result -> calls.size() == 1
                         ? List.of(result)

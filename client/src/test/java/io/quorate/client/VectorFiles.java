@@ -27,7 +27,7 @@ final class VectorFiles {
     }
 
     ObjectNode add(String file, String name) {
-        return lists.computeIfAbsent(file + ".json", unused -> Json.array())
+        return lists.computeIfAbsent(file + ".json", _ -> Json.array())
                 .addObject()
                 .put("name", name);
     }

@@ -47,10 +47,10 @@ public final class Main {
         Thread thread = new Thread(
                 () -> {
                     if (isKeyCommand || words.contains("--key-file")) {
-                        var unused = System.getLogger(Main.class.getName());
+                        var _ = System.getLogger(Main.class.getName());
                     }
                     if (!isKeyCommand || words.contains("--json")) {
-                        var unused = RpcConnection.parameters();
+                        var _ = RpcConnection.parameters();
                     }
                 },
                 "warm-up");

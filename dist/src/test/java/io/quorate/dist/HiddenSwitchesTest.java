@@ -25,8 +25,7 @@ class HiddenSwitchesTest {
                                 "\\b(System(\\.|::)getPropert|Boolean(\\.|::)getBoolean|Integer(\\.|::)getInteger|Long(\\.|::)getLong)[^,;\\n]*?[,;\\n)]"))
                 .filteredOn(use -> !use.matches("\\w+: System.getProperty\\(\"(java|os|sun|user)\\..*"))
                 // It sets a property of its library.
-                .containsExactlyInAnyOrder(
-                        "CorrettoProvider: System.getProperties()");
+                .containsExactlyInAnyOrder("CorrettoProvider: System.getProperties()");
     }
 
     @Test

@@ -112,7 +112,7 @@ final class MemoryChain {
     /** Executes a block with one transaction, which must succeed. */
     TransactionResult.Ok send(String sender, Operation... operations) {
         Transaction transaction = transaction(sender, operations);
-        TransactionResult result = block(SECOND, List.of(transaction)).get(0);
+        TransactionResult result = block(SECOND, List.of(transaction)).getFirst();
         if (result instanceof TransactionResult.Failed failed) {
             // Admission has the reason why a call is malformed, which the result lacks.
             throw failure(chain.checkAdmission(state, time, transaction)

@@ -142,12 +142,12 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
     public R call(String sender, C call) {
         return Result.decode(
                 schema.result(),
-                send(sender, Operation.of(schema.name(), call)).results().get(0));
+                send(sender, Operation.of(schema.name(), call)).results().getFirst());
     }
 
     /** Executes a call that must fail, and returns its code and details. */
     public Failure fails(String sender, C call) {
-        if (block(transaction(sender, Operation.of(schema.name(), call))).get(0)
+        if (block(transaction(sender, Operation.of(schema.name(), call))).getFirst()
                 instanceof TransactionResult.Failed failed) {
             return Failure.of(failed);
         }

@@ -78,7 +78,7 @@ public record SettingsDifference(
         if (before.isPresent() && after.isPresent()) {
             return "changes " + place(path) + " from " + shown(before.get()) + " to " + shown(after.get());
         }
-        String name = path.get(path.size() - 1);
+        String name = path.getLast();
         String parent = place(path.subList(0, path.size() - 1));
         if (after.isEmpty()) {
             return "removes " + name + " from " + parent;

@@ -150,7 +150,7 @@ public final class ProposalText {
         try {
             if (schema.isPresent()) {
                 // JSON would hide unknown fields.
-                var unused = Encoding.decodeStrictly(schema.get().settings(), settings);
+                var _ = Encoding.decodeStrictly(schema.get().settings(), settings);
                 return Json.printable(ProtoJson.bounded(schema.get().decodeSettings(settings)));
             }
             return byFieldNumber(settings);

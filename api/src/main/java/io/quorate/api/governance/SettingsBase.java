@@ -103,7 +103,7 @@ public record SettingsBase(List<ModuleLine> modules) {
         try {
             ModuleSchema<?, ?, ?, ?> schema = ModuleNames.require(schemas, module);
             // JSON would hide unknown fields.
-            var unused = Encoding.decodeStrictly(schema.settings(), settings);
+            var _ = Encoding.decodeStrictly(schema.settings(), settings);
             return SettingsDifference.between(module, of(module), ProtoJson.bounded(schema.decodeSettings(settings)))
                     .stream()
                     .map(SettingsDifference::text)

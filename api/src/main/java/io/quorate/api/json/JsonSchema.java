@@ -87,7 +87,7 @@ public sealed interface JsonSchema {
             }
             // A lone surrogate has no UTF-8 encoding, so the node would sign a different text than the client sent.
             try {
-                var unused = Encoding.utf8(text);
+                var _ = Encoding.utf8(text);
                 return Optional.empty();
             } catch (IllegalArgumentException e) {
                 return Mismatch.of("is not well-formed Unicode");

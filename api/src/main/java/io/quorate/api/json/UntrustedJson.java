@@ -35,7 +35,7 @@ public final class UntrustedJson {
         // Jackson's parser of bytes does not work without the table.
         String text = new String(document, StandardCharsets.UTF_8);
         if (text.indexOf('\uFFFD') >= 0) {
-            var unused = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(document)); // throws if malformed
+            var _ = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(document)); // throws if malformed
         }
         return mapper.readTree(text);
     }

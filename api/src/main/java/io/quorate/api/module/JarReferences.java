@@ -1,14 +1,6 @@
 package io.quorate.api.module;
 
 import io.quorate.chain.module.ChainModule;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
@@ -17,7 +9,15 @@ import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.constantpool.StringEntry;
 import java.lang.classfile.constantpool.Utf8Entry;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** Follows the references between the classes of a jar, without running any of them. Stateless. */
 final class JarReferences {
@@ -77,7 +77,9 @@ final class JarReferences {
         List<String> literals = new ArrayList<>();
         for (PoolEntry entry : copy.constantPool()) {
             switch (entry) {
-                case ClassEntry type when !type.asInternalName().startsWith("[") -> names.add(type.asInternalName().replace('/', '.'));
+                case ClassEntry type
+                when !type.asInternalName().startsWith("[") ->
+                    names.add(type.asInternalName().replace('/', '.'));
                 case StringEntry literal -> literals.add(literal.stringValue());
                 case Utf8Entry text -> descriptors.add(text.stringValue());
                 default -> {}

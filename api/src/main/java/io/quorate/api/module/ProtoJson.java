@@ -48,7 +48,7 @@ public final class ProtoJson {
             String text =
                     BytesFields.toBase64(prototype.getDescriptorForType(), json).toString();
             // Protobuf would silently replace an unpaired surrogate.
-            var unused = Encoding.utf8(text);
+            var _ = Encoding.utf8(text);
             JsonFormat.parser().merge(text, builder);
             return builder.build();
         } catch (InvalidProtocolBufferException | RuntimeException e) {

@@ -70,7 +70,7 @@ public final class AddressRace {
         failures.remove(address);
         failures.add(address);
         if (failures.size() > MAX_REMEMBERED) {
-            failures.remove(0);
+            failures.removeFirst();
         }
     }
 
@@ -96,10 +96,10 @@ public final class AddressRace {
 
         Race(List<InetSocketAddress> addresses, ConnectAttempt<C> attempt, CompletableFuture<Winner<C>> result) {
             this.addresses = ordered(addresses);
-            this.preferred = addresses.get(0);
+            this.preferred = addresses.getFirst();
             this.attempt = attempt;
             this.result = result;
-            var unused = result.whenComplete((winner, failure) -> {
+            var _ = result.whenComplete((winner, failure) -> {
                 int overtaken = failure == null ? this.addresses.indexOf(winner.address()) : started.get();
                 this.addresses.subList(0, overtaken).forEach(AddressRace.this::failed);
             });
@@ -112,7 +112,7 @@ public final class AddressRace {
             }
             InetSocketAddress address = addresses.get(index);
             CompletableFuture<C> connected = new CompletableFuture<>();
-            var unused = connected.whenComplete((connection, failure) -> {
+            var _ = connected.whenComplete((connection, failure) -> {
                 if (failure == null) {
                     result.complete(new Winner<>(address, connection));
                 } else {
@@ -120,7 +120,7 @@ public final class AddressRace {
                 }
             });
             Runnable abort = begin(address, connected);
-            var unusedToo = result.whenComplete((winner, failure) -> {
+            var _ = result.whenComplete((winner, failure) -> {
                 if (failure != null || !winner.address().equals(address)) {
                     abort.run();
                 }

@@ -42,7 +42,7 @@ final class CallMeanings {
         }
         boolean refused = calls.stream().anyMatch(CallMeaning::refused);
         if (calls.size() == 1) {
-            return calls.get(0).outcome().map(outcome -> new Caveat(outcome, refused));
+            return calls.getFirst().outcome().map(outcome -> new Caveat(outcome, refused));
         }
         Map<String, Integer> counts = new LinkedHashMap<>();
         calls.forEach(call -> counts.merge(call.outcome().orElse("succeeded"), 1, Integer::sum));

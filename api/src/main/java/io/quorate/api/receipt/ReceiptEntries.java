@@ -93,7 +93,7 @@ public final class ReceiptEntries implements EntryNames {
             entries.add(new Receipt.Entry(next.kind(), next.name(), value, state.prove(key)));
             value.ifPresent(bytes -> due.addAll(references(next, bytes)));
         }
-        return entries.get(0).withParts(entries.subList(1, entries.size()));
+        return entries.getFirst().withParts(entries.subList(1, entries.size()));
     }
 
     /** The key follows from the names alone, so a verifier needs neither a module's jar nor its schema. */

@@ -114,7 +114,7 @@ public final class Governance {
                             Operation.envelope(operation).getCall())
                     .getOwnerRequest();
             // This also refuses the empty request that a call of another kind yields.
-            var unused = OwnerRequests.decode(signed.getRequest());
+            var _ = OwnerRequests.decode(signed.getRequest());
             return Optional.of(signed);
         } catch (IllegalArgumentException | RejectedException e) {
             return Optional.empty();

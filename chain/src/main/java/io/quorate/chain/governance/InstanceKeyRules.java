@@ -85,7 +85,7 @@ public final class InstanceKeyRules {
     }
 
     private static BiConsumer<StakingContext, Member> registration(RegisterInstance call) {
-        var unused = Members.key(call.getKey());
+        var _ = Members.key(call.getKey());
         requirePrefixes(call.getPrefixesList());
         return (context, member) -> {
             PublicKey key = Governance.requirePossession(

@@ -135,6 +135,6 @@ public final class OwnerRequests {
     }
 
     static void checkKey(ByteString key) {
-        var unused = Members.key(key);
+        var _ = Members.key(key);
     }
 }

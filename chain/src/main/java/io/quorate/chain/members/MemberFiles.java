@@ -66,7 +66,7 @@ public final class MemberFiles {
 
     /** The address of the owner key. The file must be well-formed. */
     public static PublicKey owner(MemberFile file) {
-        return keys(file, Role.OWNER).get(0).address();
+        return keys(file, Role.OWNER).getFirst().address();
     }
 
     /** The member file of a founder, if it has one. */

@@ -101,7 +101,9 @@ public record Failure(String code, int variant, List<Object> details) {
     /** The details as text without control characters. */
     public List<String> printableDetails() {
         return details.stream()
-                .map(detail -> detail instanceof PublicKey account ? account.toHex() : Unicode13Text.printable(detail.toString()))
+                .map(detail -> detail instanceof PublicKey account
+                        ? account.toHex()
+                        : Unicode13Text.printable(detail.toString()))
                 .toList();
     }
 }

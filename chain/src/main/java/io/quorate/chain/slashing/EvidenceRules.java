@@ -108,7 +108,7 @@ public final class EvidenceRules {
                 SlashRecords.invalidProposers(state, epoch).unslashed(accused).isEmpty()
                         // Without stake there is nothing to slash, and records of such faults would only fill the
                         // state.
-                        || account(state, set, accused.get(0)).stake().units() == 0;
+                        || account(state, set, accused.getFirst()).stake().units() == 0;
         };
     }
 
@@ -141,7 +141,7 @@ public final class EvidenceRules {
         Result run(Parameters parameters) {
             Epoch epoch = evidence.round().epoch();
             List<ValidatorIndex> accused = evidence.accused();
-            ValidatorIndex first = accused.get(0);
+            ValidatorIndex first = accused.getFirst();
             switch (evidence.misbehaviour()) {
                 case EQUIVOCATION -> {
                     SlashRecords.addEquivocators(context.state(), epoch, accused);

@@ -28,7 +28,7 @@ public final class RecordedEvidence {
                 .flatMap(block -> block.transactions().stream()
                         .filter(transaction -> transaction.id().equals(slash.transaction()))
                         .findFirst())
-                .map(transaction -> Operation.envelope(transaction.operations().get(0)))
+                .map(transaction -> Operation.envelope(transaction.operations().getFirst()))
                 .map(operation -> SubmitEvidence.decode(operation.getCall()).evidence());
     }
 }

@@ -66,7 +66,7 @@ public final class ChainSnapshots implements SnapshotLayout {
         boolean any = !batch.isEmpty();
         while (!batch.isEmpty()) {
             action.accept(batch);
-            batch = state.entries(batch.get(batch.size() - 1).key().successor(), range.to(), BATCH_BYTES);
+            batch = state.entries(batch.getLast().key().successor(), range.to(), BATCH_BYTES);
         }
         return any;
     }

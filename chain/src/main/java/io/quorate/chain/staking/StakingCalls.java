@@ -76,9 +76,9 @@ public final class StakingCalls {
     }
 
     private static void checkLengths(ByteString key, ByteString... signatures) {
-        var unusedKey = PublicKey.of(key.toByteArray());
+        var _ = PublicKey.of(key.toByteArray());
         for (ByteString signature : signatures) {
-            var unused = Signature.of(signature.toByteArray());
+            var _ = Signature.of(signature.toByteArray());
         }
     }
 }

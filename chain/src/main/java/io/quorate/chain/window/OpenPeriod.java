@@ -26,7 +26,7 @@ public final class OpenPeriod {
         if (set.size() >= earlier) {
             set.truncate(earlier);
             if (addFrom(0, ids)) {
-                var unused = set.root();
+                var _ = set.root();
             }
         }
     }

@@ -66,7 +66,7 @@ public final class KvModule implements ChainModule<Settings, Call, Result, Query
     @Override
     public void admit(StateReader state, BlockTime time, List<Call> calls) {
         for (Call call : calls.subList(0, Math.min(calls.size(), MAX_READ_AHEAD))) {
-            var unused = state.get(
+            var _ = state.get(
                     VALUES,
                     call.hasPut() ? call.getPut().getKey() : call.getDelete().getKey());
         }

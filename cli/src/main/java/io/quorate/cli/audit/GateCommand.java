@@ -118,7 +118,7 @@ public final class GateCommand implements Callable<Integer> {
                     + conditions.stream().map(GateCondition::usage).collect(Collectors.joining(", or ")));
         }
         conditions.forEach(GateCondition::checkOptions);
-        return chosen.get(0).await(this, given, limit);
+        return chosen.getFirst().await(this, given, limit);
     }
 
     /** The name of the outcome, as it was typed. */

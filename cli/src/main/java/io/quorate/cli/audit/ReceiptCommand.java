@@ -140,7 +140,7 @@ public final class ReceiptCommand implements Callable<Integer> {
 
         About about(List<ReceiptKind> chosen) {
             if (!chosen.isEmpty()) {
-                return chosen.get(0).about();
+                return chosen.getFirst().about();
             }
             if (key.isPresent()) {
                 return table.isPresent() ? new About.TableEntry(table.get(), key.get()) : new About.Key(key.get());
@@ -216,14 +216,15 @@ public final class ReceiptCommand implements Callable<Integer> {
             throw OperatorException.usage("a receipt is binary: specify --out FILE, or redirect the output");
         }
         RpcClient rpc = node.client();
-        About about = chosen.isEmpty() ? completed(given, rpc) : chosen.get(0).completed(rpc);
+        About about =
+                chosen.isEmpty() ? completed(given, rpc) : chosen.getFirst().completed(rpc);
         Receipt receipt = consistency
                 .forRead(rpc)
                 .typed("chain.receipt", client -> fetch(client, about, trustedBlock.map(TrustedBlock::height)));
         requireTrusted(trustedBlock.stream().allMatch(block -> block.isIn(receipt)));
         chosen.forEach(kind -> kind.requireComplete(receipt.claim()));
         write(StoredForms.encode(receipt));
-        String options = chosen.isEmpty() ? "" : chosen.get(0).verifyOptions();
+        String options = chosen.isEmpty() ? "" : chosen.getFirst().verifyOptions();
         if (out.isPresent() && receipt.claim() instanceof Receipt.Unexecuted unexecuted) {
             Instant expiry = Instant.ofEpochMilli(unexecuted.expiry().millis());
             terminal.print("no transaction with this id and expiry " + expiry + " was executed");

@@ -40,8 +40,8 @@ final class SubjectCheck implements ReceiptCheck {
         if (key.isPresent() && transaction.isPresent()) {
             throw OperatorException.usage("a file proves one thing: give only one of --key and --tx");
         }
-        var unusedId = transaction.map(ReceiptCommand.Selection::transactionId);
-        var unusedTime = expiry.map(ReceiptCommand.Selection::time);
+        var _ = transaction.map(ReceiptCommand.Selection::transactionId);
+        var _ = expiry.map(ReceiptCommand.Selection::time);
     }
 
     @Override

@@ -15,12 +15,10 @@ import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
 import java.io.BufferedInputStream;
-import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -167,7 +165,7 @@ public final class VerifyCommand implements Callable<Integer> {
                     "a file proves one thing: give only one of " + String.join(" and ", questions));
         }
         if (basePath.isPresent() && !questions.isEmpty()) {
-            throw OperatorException.usage(questions.get(0) + " requires a receipt file, not --base-path");
+            throw OperatorException.usage(questions.getFirst() + " requires a receipt file, not --base-path");
         }
         Optional<ReceiptCheck> asking =
                 checks.stream().filter(check -> check.question().isPresent()).findFirst();

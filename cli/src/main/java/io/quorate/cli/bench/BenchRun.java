@@ -52,7 +52,7 @@ record BenchRun(
 
         @Override
         public void at(long nanos, Runnable task) {
-            var unused = loop.schedule(task, Math.max(0, nanos - System.nanoTime()), TimeUnit.NANOSECONDS);
+            var _ = loop.schedule(task, Math.max(0, nanos - System.nanoTime()), TimeUnit.NANOSECONDS);
         }
     }
 
@@ -145,13 +145,13 @@ record BenchRun(
         LoadGenerator loadGenerator = options.pace() instanceof Pace.Open open
                 ? new OpenLoop(timeline, links, recorder, options.times().rampUp(), open.perSecond())
                 : new ClosedLoop(timeline, links, recorder, ((Pace.Closed) options.pace()).clients());
-        var unused = onLoop(started(loadGenerator));
+        var _ = onLoop(started(loadGenerator));
         watch(timeline, recorder, start, from);
         List<CompilationProbe> compilers = probe.nodes().stream()
                 .map(node -> CompilationProbe.begin(node, loop))
                 .toList();
         watch(timeline, recorder, start, end);
-        var unusedToo = onLoop(() -> {
+        var _ = onLoop(() -> {
             loadGenerator.stop();
             recorder.stop(timeline.nanos());
             return true;
@@ -193,7 +193,7 @@ record BenchRun(
     private void drain(Timeline timeline, Recorder recorder) throws InterruptedException {
         long limit = timeline.nanos() + options.timeout().toNanos();
         while (!interruption.isRequested() && timeline.nanos() < limit && onLoop(recorder::pending) > 0) {
-            var unused = interruption.await(DRAIN_TICK_NANOS);
+            var _ = interruption.await(DRAIN_TICK_NANOS);
         }
     }
 

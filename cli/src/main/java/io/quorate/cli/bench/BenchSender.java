@@ -32,7 +32,7 @@ record BenchSender(Signer signer, String prefix) {
             return namespace;
         }
         if (!key.prefixes().isEmpty()) {
-            return namespace + key.prefixes().get(0);
+            return namespace + key.prefixes().getFirst();
         }
         throw OperatorException.failure(
                 "--key-file: key " + key.publicKey()

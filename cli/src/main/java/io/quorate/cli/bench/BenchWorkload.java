@@ -47,7 +47,7 @@ final class BenchWorkload implements Supplier<Transaction> {
         this.expiry = expiry;
         this.random = new SplittableRandom(random.nextLong());
         this.senders = List.copyOf(senders);
-        var unused = get();
+        var _ = get();
     }
 
     @Override

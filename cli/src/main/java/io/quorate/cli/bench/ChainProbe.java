@@ -78,7 +78,7 @@ record ChainProbe(List<RpcConnection.Node> nodes, ChainId chain, BlockTime time)
      * @throws OperatorException if there is no key, or a given one may not write
      */
     List<BenchSender> senders(List<Signer> given, int count) throws InterruptedException {
-        RpcClient client = new RpcClient(connection(nodes.get(0)));
+        RpcClient client = new RpcClient(connection(nodes.getFirst()));
         List<Signer> signers = new ArrayList<>();
         List<Identity> identities = new ArrayList<>();
         for (Signer signer :

@@ -35,7 +35,7 @@ final class Interruption implements AutoCloseable {
     private void interrupted() {
         requested.countDown();
         try {
-            var unused = printed.await(PRINT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            var _ = printed.await(PRINT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -46,7 +46,7 @@ final class Interruption implements AutoCloseable {
         printed.countDown();
         if (!isRequested()) {
             try {
-                var unused = Runtime.getRuntime().removeShutdownHook(hook);
+                var _ = Runtime.getRuntime().removeShutdownHook(hook);
             } catch (IllegalStateException e) {
                 // The process is already ending for another reason. The hook has nothing to wait for.
                 requested.countDown();

@@ -74,7 +74,7 @@ final class RpcLink implements NodeLink {
     @Override
     public void send(Consumer<TransactionOutcome> ended) {
         pending++;
-        var unused = calls.get()
+        var _ = calls.get()
                 .exceptionally(RpcLink::failureOf)
                 .thenAcceptAsync(
                         outcome -> {

@@ -79,7 +79,7 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
 
     /** The peer address of the first validator. */
     Multiaddr bootnode() {
-        return aliceAt(validators.get(0).peerPort());
+        return aliceAt(validators.getFirst().peerPort());
     }
 
     /** The peer address of alice's node on this machine. */
@@ -147,7 +147,7 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
             PROCESSES.print(terminal, validator.name(), validator.pid(), validator.rpcUrl(), validator.metricsUrl());
         }
         if (!choice.isDefault()) {
-            terminal.print("Commands need --rpc " + validators.get(0).rpcUrl() + ", and further nodes --bootnodes "
+            terminal.print("Commands need --rpc " + validators.getFirst().rpcUrl() + ", and further nodes --bootnodes "
                     + bootnode());
         }
         ToleratedFaults tolerance = tolerance();

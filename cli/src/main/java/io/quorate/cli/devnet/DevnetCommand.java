@@ -163,7 +163,7 @@ public final class DevnetCommand implements Callable<Integer> {
             } else if (name.equals(CONSENSUS)) {
                 new ConsensusDemonstration(stage, devnet.bootnode(), named(Optional.empty())).run();
             } else {
-                nodes.get(0).awaitNewBlock();
+                nodes.getFirst().awaitNewBlock();
             }
             if (!exitAfterDemo) {
                 watch(devnet);
@@ -194,8 +194,8 @@ public final class DevnetCommand implements Callable<Integer> {
     private void watch(Devnet devnet) throws InterruptedException {
         List<String> urls =
                 devnet.validators().stream().map(ValidatorProcess::rpcUrl).toList();
-        terminal.print("Dashboard  " + urls.get(0) + "/ (each validator serves one at its RPC address)");
-        terminal.print("Metrics    " + devnet.validators().get(0).metricsUrl());
+        terminal.print("Dashboard  " + urls.getFirst() + "/ (each validator serves one at its RPC address)");
+        terminal.print("Metrics    " + devnet.validators().getFirst().metricsUrl());
         terminal.print("Press Ctrl-C to stop all validators.");
         LiveStatus live = LiveStatus.inOneLine(terminal, RpcClient.at(urls, Credentials.DEFAULT));
         live.run(() -> {

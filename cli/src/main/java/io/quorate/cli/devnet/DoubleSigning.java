@@ -52,7 +52,7 @@ record DoubleSigning(Genesis genesis, DevelopmentKeys keys, RpcClient client, Co
      * @throws OperatorException if the key is not an active validator's, or no penalty follows
      */
     void run(Multiaddr peer) throws InterruptedException {
-        var unused = index(validators());
+        var _ = index(validators());
         try (GossipClient gossip = new GossipClient(genesis, signer(), peer)) {
             String receiver = gossip.connect();
             long start = System.nanoTime();

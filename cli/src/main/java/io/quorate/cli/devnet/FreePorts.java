@@ -68,7 +68,7 @@ public final class FreePorts implements AutoCloseable {
         }
         boolean isFree = Ports.isFree(address);
         if (!isFree) {
-            reservations.remove(reservations.size() - 1).close();
+            reservations.removeLast().close();
         }
         return isFree;
     }

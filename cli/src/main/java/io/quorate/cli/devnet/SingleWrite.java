@@ -31,7 +31,7 @@ public record SingleWrite(Call<?> write, Call<Boolean> effect) {
             String problem = "the transaction is not final";
             try {
                 if (!mayBeSent) {
-                    var unused = write.make();
+                    var _ = write.make();
                     mayBeSent = true;
                 }
                 if (effect.make()) {

@@ -121,7 +121,7 @@ public final class ValidatorProcess {
 
     private boolean isResponding() throws InterruptedException {
         try {
-            var unused = client.tryCall("consensus.state", Json.object(), ConsensusReport.class);
+            var _ = client.tryCall("consensus.state", Json.object(), ConsensusReport.class);
             return true;
         } catch (IOException | RpcErrorException e) {
             return false;

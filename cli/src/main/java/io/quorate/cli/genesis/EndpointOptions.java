@@ -60,7 +60,7 @@ final class EndpointOptions {
     List<Endpoint> endpoints(List<String> names) {
         int count = names.size();
         List<String> all =
-                hosts.isEmpty() ? names : hosts.size() == 1 ? Collections.nCopies(count, hosts.get(0)) : hosts;
+                hosts.isEmpty() ? names : hosts.size() == 1 ? Collections.nCopies(count, hosts.getFirst()) : hosts;
         requireOneEach("--hosts", all, count);
         Set<String> taken = new HashSet<>();
         List<Integer> peers = assign("--ports", ports, all, taken);
@@ -84,8 +84,9 @@ final class EndpointOptions {
         List<Integer> assigned = new ArrayList<>();
         for (int i = 0; i < hosts.size(); i++) {
             String host = hosts.get(i);
-            int port =
-                    given.size() > 1 ? given.get(i) : given.get(0) + Collections.frequency(hosts.subList(0, i), host);
+            int port = given.size() > 1
+                    ? given.get(i)
+                    : given.getFirst() + Collections.frequency(hosts.subList(0, i), host);
             if (port < 1 || port > MAX_PORT) {
                 throw OperatorException.usage(option + ": port " + port + " is not between 1 and " + MAX_PORT);
             }

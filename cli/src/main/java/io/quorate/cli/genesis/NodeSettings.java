@@ -35,7 +35,7 @@ public final class NodeSettings {
         if (addresses.isEmpty()) {
             return;
         }
-        Multiaddr first = addresses.get(0);
+        Multiaddr first = addresses.getFirst();
         if (addresses.stream().allMatch(NodeSettings::isLoopback)) {
             set("listen-addr", first.host());
         }

@@ -119,7 +119,7 @@ public final class TestnetCommand implements Callable<Integer> {
             throw OperatorException.failure("cannot write to " + output + ": " + FileErrors.reason(e), e);
         }
         terminal.print("wrote chain " + name + " with " + count + " validators to " + output
-                + ": copy each of the directories " + machines.get(0).name() + " to "
+                + ": copy each of the directories " + machines.getFirst().name() + " to "
                 + machines.get(count - 1).name() + " to its machine, and run there: quorate --config node.toml");
         terminal.print("the owner keys are in " + output.resolve("owners") + ": keep them offline");
         if (count > 1) {

@@ -85,7 +85,7 @@ public record GovernanceClient(RpcClient client) {
 
     /** Empty if the node is too old to check a proposal. */
     Optional<Objections> objections(Proposal proposal) throws InterruptedException {
-        return client.typed("proposal.check", ignored -> {
+        return client.typed("proposal.check", _ -> {
             try {
                 return Optional.of(check(client, proposal));
             } catch (RpcErrorException e) {
@@ -103,7 +103,7 @@ public record GovernanceClient(RpcClient client) {
         if (found.flatMap(Objections::failure).isEmpty()) {
             return found;
         }
-        return client.typed("proposal.check", ignored -> {
+        return client.typed("proposal.check", _ -> {
             try {
                 return Optional.of(check(client.with(Consistency.LINEARIZABLE), proposal));
             } catch (RpcErrorException unconfirmed) {
@@ -157,7 +157,7 @@ public record GovernanceClient(RpcClient client) {
 
     private <T extends Record> T require(String method, ObjectNode parameters, Class<T> type)
             throws InterruptedException {
-        return client.typed(method, ignored -> {
+        return client.typed(method, _ -> {
             try {
                 return read(method, parameters, type);
             } catch (RpcErrorException e) {
@@ -171,7 +171,7 @@ public record GovernanceClient(RpcClient client) {
 
     private <T extends Record> Optional<T> find(String method, ObjectNode parameters, Class<T> type)
             throws InterruptedException {
-        return client.typed(method, ignored -> {
+        return client.typed(method, _ -> {
             try {
                 return Optional.of(read(method, parameters, type));
             } catch (RpcErrorException e) {

@@ -191,7 +191,7 @@ public final class MemberCommand implements CommandGroup {
             @Mixin OwnerOptions owner)
             throws InterruptedException {
         for (String address : addresses) {
-            var unused = OperatorException.check(address + ": ", () -> Multiaddr.parse(address));
+            var _ = OperatorException.check(address + ": ", () -> Multiaddr.parse(address));
         }
         return owner.request(
                 terminal,

@@ -122,7 +122,7 @@ public final class OwnerOptions {
             throw OperatorException.failure(
                     "none of these development keys can approve: check --scheme, and see quorate member list");
         }
-        submission.check(signed.get(0), force);
+        submission.check(signed.getFirst(), force);
         return submission.submitApprovals(Proposals.id(proposal), signed);
     }
 

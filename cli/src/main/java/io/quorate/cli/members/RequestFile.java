@@ -32,8 +32,7 @@ record RequestFile(
     /** Reads a file whose request is well-formed. */
     static RequestFile read(Path path) {
         RequestFile file = JsonFiles.read(path, RequestFile.class, "an owner request");
-        var unused =
-                OperatorException.check(path + " is not an owner request that this version can show: ", file::decoded);
+        var _ = OperatorException.check(path + " is not an owner request that this version can show: ", file::decoded);
         return file;
     }
 

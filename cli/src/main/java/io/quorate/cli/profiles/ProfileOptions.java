@@ -65,11 +65,11 @@ final class ProfileOptions {
                 given = given.with(setting, String.join(",", values));
             }
         }
-        var unused = Credentials.of(
+        var _ = Credentials.of(
                 given.get(ClientSetting.RPC_TOKEN_FILE).map(UserPath::of),
                 given.get(ClientSetting.RPC_CA_FILE).map(UserPath::of),
                 Map.of());
-        var unusedNodes = Credentials.DEFAULT.at(given.urls());
+        var _ = Credentials.DEFAULT.at(given.urls());
         given.get(ClientSetting.CHAIN).ifPresent(Chains::load);
         return given;
     }

@@ -25,7 +25,7 @@ public final class NameHint {
         }
         try {
             ObjectNode parameters = Json.object().put("name", member.get()).put("limit", 0);
-            var unused = anyState(client).tryCall("member.get", parameters, MemberDetails.class);
+            var _ = anyState(client).tryCall("member.get", parameters, MemberDetails.class);
             return "";
         } catch (RpcErrorException e) {
             return e.code() == ErrorCode.NOT_FOUND.number()

@@ -57,6 +57,6 @@ public record ShortIds(RpcClient node) {
                     + ": name one of "
                     + matching.stream().map(one -> id.apply(one).toHex()).collect(Collectors.joining(", ")));
         }
-        return matching.get(0);
+        return matching.getFirst();
     }
 }

@@ -65,21 +65,21 @@ final class SimulationJson {
         }
         Result result = roundSummary.result();
         switch (result) {
-case Result.Decided decided -> {
-            node.put("result", "decided").put("value", decided.value());
-            node.put("votesFor", decided.votes()).put("powerFor", decided.power());
-            node.put("messageDelays", decided.delays()).put("micros", decided.micros());
+            case Result.Decided decided -> {
+                node.put("result", "decided").put("value", decided.value());
+                node.put("votesFor", decided.votes()).put("powerFor", decided.power());
+                node.put("messageDelays", decided.delays()).put("micros", decided.micros());
+            }
+            case Result.DecidedLater later -> {
+                node.put("result", "decided later").put("value", later.value());
+                node.put("votesFor", later.votes()).put("powerFor", later.power());
+            }
+            case Result.Skipped skipped -> {
+                node.put("result", "skipped");
+                node.put("votesFor", skipped.votes()).put("powerFor", skipped.power());
+            }
+            default -> node.put("result", "open");
         }
-case Result.DecidedLater later -> {
-            node.put("result", "decided later").put("value", later.value());
-            node.put("votesFor", later.votes()).put("powerFor", later.power());
-        }
-case Result.Skipped skipped -> {
-            node.put("result", "skipped");
-            node.put("votesFor", skipped.votes()).put("powerFor", skipped.power());
-        }
-default -> node.put("result", "open");
-}
         node.set("detected", suspects(roundSummary.detected()));
         return node;
     }

@@ -141,7 +141,7 @@ final class Soak {
         Path path = directory.resolve("seed-" + seed + ".trace");
         traces.put(seed, path);
         try {
-            var unused = TraceFile.write(path, replayOptions, observer -> rerun(scenario(seed), observer));
+            var _ = TraceFile.write(path, replayOptions, observer -> rerun(scenario(seed), observer));
         } catch (OperatorException e) {
             terminal.err().println("no trace: " + e.getMessage());
             return;

@@ -41,7 +41,7 @@ public final class StatusCommand implements Callable<Integer> {
             throw OperatorException.usage("--watch cannot be combined with --json");
         }
         // Also with --watch, so that a wrong address is an error and is not retried for ever.
-        StatusText status = client.typed("status", unused -> StatusText.of(client, sources));
+        StatusText status = client.typed("status", _ -> StatusText.of(client, sources));
         if (watch) {
             new LiveStatus(terminal, client, sources).run(() -> true);
         } else if (!node.printed(status.all(), terminal)) {

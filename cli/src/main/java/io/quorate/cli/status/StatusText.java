@@ -115,7 +115,7 @@ record StatusText(String url, Answers all, Optional<LedgerSource.Summary> ledger
             throws IOException, InterruptedException {
         try {
             return Optional.of(
-                    sources.isEmpty() ? stateRoot(client) : sources.get(0).read(client));
+                    sources.isEmpty() ? stateRoot(client) : sources.getFirst().read(client));
         } catch (RpcErrorException e) {
             return e.code() == ErrorCode.METHOD_NOT_FOUND.number() && !sources.isEmpty()
                     ? readLedger(client, sources.subList(1, sources.size()))

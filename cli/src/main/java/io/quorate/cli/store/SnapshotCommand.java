@@ -194,7 +194,7 @@ public record SnapshotCommand(Terminal terminal) implements CommandGroup {
                                 + "; or take a snapshot with quorate snapshot create, which can be exported while the node runs",
                         inUse);
             }
-            return BasePath.openReadOnly(known.get(known.size() - 1));
+            return BasePath.openReadOnly(known.getLast());
         }
     }
 

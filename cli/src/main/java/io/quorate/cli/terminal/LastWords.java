@@ -13,7 +13,7 @@ public record LastWords(Runnable report) {
             return work.run();
         } finally {
             try {
-                var unused = Runtime.getRuntime().removeShutdownHook(hook);
+                var _ = Runtime.getRuntime().removeShutdownHook(hook);
             } catch (IllegalStateException e) {
                 // The signal has just arrived, and the report is being printed.
             }

@@ -90,6 +90,6 @@ public final class Scratch implements AutoCloseable {
         if (entries != null) {
             List.of(entries).forEach(entry -> delete(entry.toPath()));
         }
-        var unused = path.toFile().delete();
+        var _ = path.toFile().delete();
     }
 }

@@ -81,7 +81,7 @@ public final class CallCommand extends ClientCommand<ModuleAnswers.Called> {
         if (calls.size() > 1) {
             throw OperatorException.usage("several calls require --key-file FILE: a node signs only one at a time");
         }
-        ModuleCall only = calls.get(0);
+        ModuleCall only = calls.getFirst();
         return client.call(
                 "module.call",
                 Json.object().put("module", only.module()).set("call", only.message()),

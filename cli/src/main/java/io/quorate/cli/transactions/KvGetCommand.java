@@ -83,7 +83,7 @@ final class KvGetCommand implements Callable<Integer> {
 
     private Value prove(QuorateClient client, ReceiptTrust trust)
             throws RpcErrorException, IOException, InterruptedException {
-        var unused = OperatorException.check("", () -> VerifyingReader.fullKey(key));
+        var _ = OperatorException.check("", () -> VerifyingReader.fullKey(key));
         Duration maxAge = verification.maxAge(consistency.level());
         ProvenKey proven = new VerifyingReader(client, trust.genesis(), trust.trusted(), maxAge).get(key);
         BlockHeader block = proven.block();

@@ -80,7 +80,7 @@ final class KvWatchCommand implements Callable<Integer> {
             if (e.code() == ErrorCode.NOT_FOUND.number()) {
                 throw OperatorException.failure("kv.watch: " + e.getMessage() + "; or start again with kv list", e);
             }
-            var unused = client.reasonToRetry(e); // ends the command if waiting cannot help
+            var _ = client.reasonToRetry(e); // ends the command if waiting cannot help
             throw e;
         }
         terminal.print(page.changes().stream()

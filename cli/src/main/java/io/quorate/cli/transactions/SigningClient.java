@@ -61,8 +61,7 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
     static SigningClient of(RpcClient client, Signer signer, ReceiptTrust trust) throws InterruptedException {
         if (trust.trusted().isPresent()) {
             // Any receipt shows whether the node can prove from that block, before a transaction is sent.
-            var unused =
-                    client.typed("chain.receipt", node -> trust.prove(node, new About.Key("any/key"), "its state"));
+            var _ = client.typed("chain.receipt", node -> trust.prove(node, new About.Key("any/key"), "its state"));
         }
         return new SigningClient(client, signer, trust.genesis().chain(), Optional.of(trust));
     }
@@ -117,7 +116,7 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
          * @throws OperatorException if the result is of another module, or not of the expected kind
          */
         public <R extends Message> R result(ModuleSchema<?, ?, R, ?> module, Predicate<R> expected) {
-            return results(1, module, expected).get(0);
+            return results(1, module, expected).getFirst();
         }
 
         /** Like {@link #result}, for a transaction of this many operations. */

@@ -40,7 +40,7 @@ class BenchCommandTest {
                 new Terminal(InputStream.nullInputStream(), stream(out), stream(err), Map.of(), false));
         List<String> all = new ArrayList<>(List.of("--duration", "300ms", "--warmup", "100ms"));
         all.addAll(List.of(words));
-        var unused = new CommandLine(command).parseArgs(all.toArray(new String[0]));
+        var _ = new CommandLine(command).parseArgs(all.toArray(new String[0]));
         return command.call();
     }
 

@@ -53,7 +53,7 @@ class BenchOverRpcTest {
                     "0s",
                     "--json"));
             all.addAll(List.of(words));
-            var unused = new CommandLine(command).parseArgs(all.toArray(new String[0]));
+            var _ = new CommandLine(command).parseArgs(all.toArray(new String[0]));
 
             assertThat(command.call()).isZero();
 

@@ -93,7 +93,7 @@ public enum DevelopmentKeys {
 
     /** Whether a key is one of the publicly known keys of a chain that votes with this scheme. */
     public static boolean isDevelopmentKey(SignatureScheme votes, PublicKey key) {
-        return KNOWN.computeIfAbsent(votes.id(), unused -> publicKeys(votes)).contains(key.address());
+        return KNOWN.computeIfAbsent(votes.id(), _ -> publicKeys(votes)).contains(key.address());
     }
 
     private static Set<PublicKey> publicKeys(SignatureScheme votes) {

@@ -15,7 +15,7 @@ public final class KeyEntry {
 
     private KeyEntry(KeyPurpose purpose, SignatureScheme scheme, byte[] seed) {
         this.purpose = purpose;
-        this.scheme = scheme.members().get(0);
+        this.scheme = scheme.members().getFirst();
         this.seed = seed;
         this.signer = scheme.signer(seed);
     }

@@ -27,7 +27,7 @@ public final class MerkleTree {
         while (level.size() > 1) {
             level = parents(level);
         }
-        return level.get(0);
+        return level.getFirst();
     }
 
     /**

@@ -57,7 +57,7 @@ public final class SparseMerkleSet {
             return Hash.ZERO;
         }
         if (under.size() == 1) {
-            return leaf(under.get(0)).hash();
+            return leaf(under.getFirst()).hash();
         }
         int middle = firstRight(under, depth);
         return Sha256.hash(

@@ -52,7 +52,7 @@ final class MultiScheme implements LibraryScheme {
 
     @Override
     public int seedLength() {
-        return schemes.get(0).seedLength();
+        return schemes.getFirst().seedLength();
     }
 
     @Override
@@ -67,6 +67,6 @@ final class MultiScheme implements LibraryScheme {
 
     @Override
     public Signer signer(byte[] seed) {
-        return schemes.get(0).signer(seed);
+        return schemes.getFirst().signer(seed);
     }
 }

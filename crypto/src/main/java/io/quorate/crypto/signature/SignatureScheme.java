@@ -20,7 +20,7 @@ public interface SignatureScheme {
      * The last of the {@link #members}. Keys of accounts and instances are of it from the start, as they never rotate.
      */
     default SignatureScheme newest() {
-        return members().get(members().size() - 1);
+        return members().getLast();
     }
 
     /** Length of the longest public key, in bytes. */

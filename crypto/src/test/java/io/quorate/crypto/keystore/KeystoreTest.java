@@ -83,7 +83,7 @@ class KeystoreTest {
         byte[] salt = {-1};
         byte[] first = passphrase.key(salt, CHEAP);
         for (int other = 0; other < Passphrase.MAX_KEYS; other++) {
-            var unused = passphrase.key(new byte[] {(byte) other}, CHEAP);
+            var _ = passphrase.key(new byte[] {(byte) other}, CHEAP);
         }
 
         assertThat(passphrase.key(salt, CHEAP)).isEqualTo(first);

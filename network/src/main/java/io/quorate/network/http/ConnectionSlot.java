@@ -26,7 +26,7 @@ final class ConnectionSlot {
         return lease(slots, channel, scope).map(lease -> {
             ConnectionSlot slot = new ConnectionSlot(slots, channel, lease);
             slot.mark(Lease.State.IDLE);
-            var unused = channel.closeFuture().addListener(closed -> slot.lease.close());
+            var _ = channel.closeFuture().addListener(closed -> slot.lease.close());
             return slot;
         });
     }

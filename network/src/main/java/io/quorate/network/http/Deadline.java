@@ -35,7 +35,7 @@ final class Deadline {
         if (left > 0) {
             arm(context, left);
         } else {
-            var unused = context.close();
+            var _ = context.close();
         }
     }
 

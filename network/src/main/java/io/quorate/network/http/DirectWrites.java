@@ -21,6 +21,6 @@ final class DirectWrites extends ChannelOutboundHandlerAdapter {
                 bytes.release();
             }
         }
-        var unused = context.write(direct, promise);
+        var _ = context.write(direct, promise);
     }
 }

@@ -55,7 +55,7 @@ public record HostNames(Set<String> allowed) {
         if (hosts.size() != 1) {
             return Optional.empty();
         }
-        String host = hosts.get(0).toLowerCase(Locale.ROOT);
+        String host = hosts.getFirst().toLowerCase(Locale.ROOT);
         int end = host.startsWith("[") ? host.indexOf(']') : host.indexOf(':');
         if (host.startsWith("[")) {
             return end < 0 ? Optional.empty() : Optional.of(host.substring(1, end));

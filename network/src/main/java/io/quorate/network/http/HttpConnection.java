@@ -183,7 +183,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         } else if (isLong && !share.tryReserve(uri.length())) {
             refuse(context, busy());
         } else if (HttpUtil.is100ContinueExpected(request)) {
-            var unused = context.writeAndFlush(
+            var _ = context.writeAndFlush(
                     new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
         }
     }
@@ -264,7 +264,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                     }
                 };
         try {
-            var unused = handshaker.handshake(context.channel(), request).addListener(sent -> {
+            var _ = handshaker.handshake(context.channel(), request).addListener(sent -> {
                 if (sent.isSuccess()) {
                     connection.begin(socket);
                 }
@@ -294,7 +294,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         head = null;
         HttpMethod method = requestHead.method();
         String path = requestHead.path();
-        var unused = service.serve(requestHead, bytes).whenComplete((answer, failure) -> {
+        var _ = service.serve(requestHead, bytes).whenComplete((answer, failure) -> {
             HttpAnswer sent = answer;
             if (sent == null) {
                 LOG.error("{} {} failed", method, path, failure);
@@ -317,7 +317,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             return;
         }
         keepAlive &= !draining.getAsBoolean();
-        var unused = context.writeAndFlush(response(answer, keepAlive)).addListener(written -> {
+        var _ = context.writeAndFlush(response(answer, keepAlive)).addListener(written -> {
             answer.finished().run();
             if (!written.isSuccess() || !keepAlive) {
                 close(context);
@@ -334,7 +334,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         discardBody();
         state = State.DRAINING;
         deadline.set(context, DRAIN_TIMEOUT);
-        var unused = context.writeAndFlush(response(answer, false)).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+        var _ = context.writeAndFlush(response(answer, false)).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
     }
 
     private static FullHttpResponse response(HttpAnswer answer, boolean keepAlive) {
@@ -361,7 +361,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private static void close(ChannelHandlerContext context) {
-        var unused = context.close();
+        var _ = context.close();
     }
 
     @Override

@@ -58,7 +58,7 @@ public record HttpHead(
 
     private static boolean isSameOrigin(List<String> origins, String host) {
         return origins.size() == 1
-                && (origins.get(0).equalsIgnoreCase("http://" + host)
-                        || origins.get(0).equalsIgnoreCase("https://" + host));
+                && (origins.getFirst().equalsIgnoreCase("http://" + host)
+                        || origins.getFirst().equalsIgnoreCase("https://" + host));
     }
 }

@@ -187,7 +187,7 @@ public final class HttpServer implements AutoCloseable {
                 ResourceScope scope = from.callerScope();
                 Optional<ConnectionSlot> slot = ConnectionSlot.reserve(slots, channel, scope);
                 if (slot.isEmpty()) {
-                    var unused = channel.close();
+                    var _ = channel.close();
                     return;
                 }
                 connections.add(channel);

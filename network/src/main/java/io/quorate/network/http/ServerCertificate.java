@@ -67,9 +67,9 @@ public record ServerCertificate(SslContext context, List<X509Certificate> chain)
         }
         if (!rest.isEmpty()) {
             throw new IllegalArgumentException(
-                    "the certificate of " + rest.get(0).getSubjectX500Principal()
+                    "the certificate of " + rest.getFirst().getSubjectX500Principal()
                             + " is not part of the chain of the key: remove it, or add the certificate of "
-                            + chain.get(chain.size() - 1).getIssuerX500Principal());
+                            + chain.getLast().getIssuerX500Principal());
         }
         return chain;
     }

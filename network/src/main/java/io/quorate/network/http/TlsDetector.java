@@ -51,7 +51,7 @@ final class TlsDetector extends OptionalSslHandler {
         protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
             if (!answered) {
                 answered = true;
-                var unused = context.writeAndFlush(Unpooled.copiedBuffer(REFUSAL, StandardCharsets.US_ASCII))
+                var _ = context.writeAndFlush(Unpooled.copiedBuffer(REFUSAL, StandardCharsets.US_ASCII))
                         .addListener(ChannelFutureListener.CLOSE);
             }
         }

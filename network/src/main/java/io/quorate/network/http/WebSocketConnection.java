@@ -174,7 +174,7 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
             close(WebSocketCloseStatus.POLICY_VIOLATION.code(), "ping timeout");
             return;
         }
-        var unused = write(0, PingWebSocketFrame::new, () -> {});
+        var _ = write(0, PingWebSocketFrame::new, () -> {});
     }
 
     /** Detects a stall in one direction of the connection. */
@@ -302,7 +302,7 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
     /** Pongs count in the queue: a peer that sends pings but does not read must not fill the memory. */
     private void pong(WebSocketFrame ping) {
         byte[] content = ByteBufUtil.getBytes(ping.content());
-        var unused = write(content.length, () -> new PongWebSocketFrame(Unpooled.wrappedBuffer(content)), () -> {});
+        var _ = write(content.length, () -> new PongWebSocketFrame(Unpooled.wrappedBuffer(content)), () -> {});
     }
 
     /** Takes a message or a fragment of one. The codec has checked the order of fragments. */
@@ -357,7 +357,7 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
             return false;
         }
         unsent.add(() -> {
-            var unused = channel.writeAndFlush(frame.get()).addListener(sent -> {
+            var _ = channel.writeAndFlush(frame.get()).addListener(sent -> {
                 if (sent.isSuccess()) {
                     written.step();
                 }
@@ -409,7 +409,7 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
                     : new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE);
             // A client that does not read the close frame within 1 s is reset.
             ScheduledFuture<?> reset = channel.eventLoop().schedule(this::reset, 1, TimeUnit.SECONDS);
-            var unused = channel.writeAndFlush(frame).addListener(sent -> {
+            var _ = channel.writeAndFlush(frame).addListener(sent -> {
                 reset.cancel(false);
                 end();
             });
@@ -423,7 +423,7 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
     }
 
     private void end() {
-        var unused = channel.close();
+        var _ = channel.close();
     }
 
     /**
@@ -467,7 +467,7 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
             close(corrupted.closeStatus().code(), "malformed WebSocket frame");
         } else {
             LOG.debug("connection with {} failed", channel.remoteAddress(), cause);
-            var unused = context.close();
+            var _ = context.close();
         }
     }
 }

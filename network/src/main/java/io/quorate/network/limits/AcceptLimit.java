@@ -41,7 +41,7 @@ public final class AcceptLimit extends ChannelInboundHandlerAdapter {
             return;
         }
         child.attr(SOCKET).set(socket.get());
-        var unused = child.closeFuture().addListener(closed -> release(child));
+        var _ = child.closeFuture().addListener(closed -> release(child));
         context.fireChannelRead(child);
     }
 

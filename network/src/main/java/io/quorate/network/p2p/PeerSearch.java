@@ -54,7 +54,7 @@ final class PeerSearch {
     }
 
     void next() {
-        var unused = race.connect(untried, Transport.attempt(bootstrap)).whenComplete((winner, failure) -> {
+        var _ = race.connect(untried, Transport.attempt(bootstrap)).whenComplete((winner, failure) -> {
             if (failure == null) {
                 untried.removeIf(winner.address()::equals);
                 winner.connection()

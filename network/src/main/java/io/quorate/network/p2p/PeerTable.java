@@ -333,7 +333,7 @@ final class PeerTable {
     }
 
     private static PeerConnection newest(List<PeerConnection> connections) {
-        return connections.get(connections.size() - 1);
+        return connections.getLast();
     }
 
     /** The networks that have used up their share of the outbound slots. */

@@ -13,11 +13,11 @@ public final class TlsClosure {
 
     /** Closes the connection as soon as the session ends. The handler may be added to the pipeline later. */
     public static void closeWith(SslHandler tls, ChannelPipeline pipeline) {
-        var unused = tls.sslCloseFuture().addListener(ended -> {
+        var _ = tls.sslCloseFuture().addListener(ended -> {
             ChannelHandlerContext context = pipeline.context(tls);
             if (context != null) {
                 // This skips the handler itself, which would wait until the other end has read its last message.
-                var unusedClose = context.close();
+                var _ = context.close();
             }
         });
     }

@@ -85,7 +85,7 @@ public record Transport(
             return () -> {
                 // Netty has closed a channel that failed, and one that it could not even create cannot be closed.
                 if (connecting.cause() == null) {
-                    var unused = connecting.channel().close();
+                    var _ = connecting.channel().close();
                 }
             };
         };

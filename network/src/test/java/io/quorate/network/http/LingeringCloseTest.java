@@ -68,7 +68,7 @@ class LingeringCloseTest {
     }
 
     private static void end(Channel channel) {
-        var unused = channel.close();
+        var _ = channel.close();
     }
 
     private void end(Channel channel, boolean byCaller) throws IOException {

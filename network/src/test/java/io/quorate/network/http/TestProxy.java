@@ -21,7 +21,7 @@ public final class TestProxy implements AutoCloseable {
 
     public TestProxy(int target) throws IOException {
         this.target = target;
-        var unused = threads.submit(() -> {
+        var _ = threads.submit(() -> {
             while (true) {
                 Socket client = server.accept();
                 var alsoUnused = threads.submit(() -> serve(client));
@@ -53,7 +53,7 @@ public final class TestProxy implements AutoCloseable {
             } else {
                 write(upstream, head.replaceFirst("http://[^/]+", ""));
             }
-            var unused = threads.submit(() -> upstream.getInputStream().transferTo(client.getOutputStream()));
+            var _ = threads.submit(() -> upstream.getInputStream().transferTo(client.getOutputStream()));
             return client.getInputStream().transferTo(upstream.getOutputStream());
         }
     }

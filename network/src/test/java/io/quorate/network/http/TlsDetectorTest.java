@@ -62,7 +62,7 @@ class TlsDetectorTest {
         assertThat(tls.handshakeFuture().isSuccess()).isTrue();
         assertThat(server.isOpen()).isTrue();
 
-        var unused = tls.closeOutbound();
+        var _ = tls.closeOutbound();
         deliver(client, server);
 
         assertThat(server.isOpen()).isFalse();

@@ -115,7 +115,7 @@ class WebSocketConnectionTest {
         @Override
         public void close(ChannelHandlerContext context, ChannelPromise promise) {
             unwritten.forEach(each -> each.tryFailure(new ClosedChannelException()));
-            var unused = context.close(promise);
+            var _ = context.close(promise);
         }
 
         void readOne() {
@@ -310,7 +310,7 @@ class WebSocketConnectionTest {
     void aMessageCountsInTheBudgetUntilProcessedEvenAfterADisconnect() {
         Peer first = new Peer(true);
         first.channel.writeInbound(new TextWebSocketFrame("a".repeat(900)));
-        var unused = first.channel.close();
+        var _ = first.channel.close();
         assertThat(first.isOpen()).isFalse();
         assertThat(budget.used()).isEqualTo(900);
 

@@ -43,7 +43,7 @@ class AcceptLimitTest {
     void socketsOverTheLimitAreRefusedUntilAnotherOneCloses() {
         EmbeddedChannel first = connect(UNKNOWN);
         EmbeddedChannel second = connect(UNKNOWN);
-        var unused = first.close();
+        var _ = first.close();
         EmbeddedChannel third = connect(UNKNOWN);
 
         assertThat(second.isOpen()).isFalse();
@@ -55,7 +55,7 @@ class AcceptLimitTest {
         EmbeddedChannel first = connect(UNKNOWN);
         AcceptLimit.release(first);
         EmbeddedChannel second = connect(UNKNOWN);
-        var unused = first.close();
+        var _ = first.close();
         connect(UNKNOWN);
 
         assertThat(listener.inboundMessages()).containsExactly(first, second);

@@ -94,7 +94,7 @@ class ReadThrottleTest {
         assertThat(ReadThrottle.isPaused(greedy)).isTrue();
 
         IntStream.rangeClosed(1, 20).forEach(greedy.pipeline()::fireChannelRead);
-        var unused = greedy.close();
+        var _ = greedy.close();
 
         assertThat(events).hasSize(22).endsWith(19, 20, "closed");
         assertThat(rate.waitNanos(GREEDY)).isEqualTo(Duration.ofMillis(1_550).toNanos());

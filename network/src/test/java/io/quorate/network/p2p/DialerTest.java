@@ -55,7 +55,7 @@ class DialerTest {
             assertThat(loop.pendingTasks()).isLessThanOrEqualTo(2);
         } finally {
             busy.countDown();
-            var unused = loop.shutdownGracefully();
+            var _ = loop.shutdownGracefully();
         }
     }
 
@@ -137,7 +137,7 @@ class DialerTest {
             assertThat(dials).hasValue(0);
             assertThat(shuffled).as("the book was not read again").hasValue(0);
         } finally {
-            var unused = loop.shutdownGracefully();
+            var _ = loop.shutdownGracefully();
         }
     }
 
@@ -184,7 +184,7 @@ class DialerTest {
             assertThat(book.size()).isEqualTo(10);
             assertThat(dials).hasValue(1);
         } finally {
-            var unused = loop.shutdownGracefully();
+            var _ = loop.shutdownGracefully();
         }
     }
 

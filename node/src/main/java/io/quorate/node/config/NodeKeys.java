@@ -184,7 +184,7 @@ public record NodeKeys(
     private static String schemeOption(Genesis genesis) {
         return genesis.scheme().equals(SignatureSchemes.ed25519().id())
                 ? ""
-                : " --scheme " + Chains.votes(genesis).members().get(0).id();
+                : " --scheme " + Chains.votes(genesis).members().getFirst().id();
     }
 
     /** The keystore is the first thing that a node writes, so an unwritable base path is reported here. */

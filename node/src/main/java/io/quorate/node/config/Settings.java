@@ -103,7 +103,7 @@ public final class Settings {
                     values.put(setting.name(), Resolved.of(setting, entry));
                 } catch (IllegalArgumentException e) {
                     problems.add(entry.origin() + ": \"" + Nearest.shortened(entry.text()) + "\" " + e.getMessage());
-                    Optional.ofNullable(layers.get(0).entries().get(setting.name()))
+                    Optional.ofNullable(layers.getFirst().entries().get(setting.name()))
                             .ifPresent(byDefault -> values.put(setting.name(), Resolved.of(setting, byDefault)));
                 }
             });

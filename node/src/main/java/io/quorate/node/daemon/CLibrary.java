@@ -30,7 +30,8 @@ final class CLibrary {
         FunctionDescriptor type = FunctionDescriptor.of(
                 ValueLayout.JAVA_INT, Stream.of(arguments).map(CLibrary::layout).toArray(MemoryLayout[]::new));
         try {
-            return (int) Linker.nativeLinker().downcallHandle(function(name), type).invokeWithArguments(arguments);
+            return (int)
+                    Linker.nativeLinker().downcallHandle(function(name), type).invokeWithArguments(arguments);
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {

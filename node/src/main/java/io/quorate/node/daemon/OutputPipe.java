@@ -18,9 +18,10 @@ public final class OutputPipe {
         try (Arena arena = Arena.ofConfined()) {
             // A struct pollfd that asks for no events.
             MemorySegment entry = arena.allocateFrom(ValueLayout.JAVA_INT, STANDARD_OUTPUT, 0);
-            return CLibrary.call("poll", entry, 1L, 0) > 0 && (entry.get(ValueLayout.JAVA_SHORT, REVENTS_OFFSET) & (POLLERR | POLLHUP)) != 0;
+            return CLibrary.call("poll", entry, 1L, 0) > 0
+                    && (entry.get(ValueLayout.JAVA_SHORT, REVENTS_OFFSET) & (POLLERR | POLLHUP)) != 0;
         } catch (LinkageError e) {
- return false;
- }
+            return false;
+        }
     }
 }

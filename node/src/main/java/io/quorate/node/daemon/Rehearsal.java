@@ -72,7 +72,7 @@ final class Rehearsal {
                     ingress.receive(peer, overTheWire(transactions(number))).orElseThrow();
             replica.step(genesis.time(), List.of(received)::forEach);
             Block block = store.head().orElseThrow().block();
-            var unused = ingress.receive(peer, overTheWire(new Message.BlockResponse(block, Optional.empty(), true)));
+            var _ = ingress.receive(peer, overTheWire(new Message.BlockResponse(block, Optional.empty(), true)));
             succeeded += store.results(block.height()).orElseThrow().stream()
                     .filter(TransactionResult.Ok.class::isInstance)
                     .count();

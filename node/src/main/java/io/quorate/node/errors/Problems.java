@@ -43,7 +43,7 @@ public final class Problems {
 
     /** Runs a check, and adds its failure. */
     public void check(Runnable check) {
-        var unused = attempt(() -> {
+        var _ = attempt(() -> {
             check.run();
             return true;
         });

@@ -168,7 +168,7 @@ public final class RecentObserver implements Observer {
             if (event instanceof Event.RoundEntered begun) {
                 entered.put(begun.round(), begun);
             } else {
-                rest.computeIfAbsent(event.round(), unused -> new ArrayList<>()).add(event);
+                rest.computeIfAbsent(event.round(), _ -> new ArrayList<>()).add(event);
             }
         }
         while (entered.size() > limit) {

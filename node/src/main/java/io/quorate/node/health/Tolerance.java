@@ -69,7 +69,7 @@ public record Tolerance(ValidatorSet set, int crashes, int byzantine) {
         // A fork needs two groups of the others, each of which is a quorum together with the strongest validator.
         long[] groups = new long[2];
         powers.stream().skip(1).forEach(power -> groups[groups[0] <= groups[1] ? 0 : 1] += power);
-        boolean forks = powers.get(0) + Math.min(groups[0], groups[1])
+        boolean forks = powers.getFirst() + Math.min(groups[0], groups[1])
                 >= set.total().leastQuorum().units();
         return forks || crashes > 0 ? "halt or fork" : "halt";
     }

@@ -148,7 +148,7 @@ public final class LogObserver implements Observer {
                     + certificates.second().subject();
         }
         return "the header of its block "
-                + evidence.votes().get(0).subject().block().shortHex() + " is over the limits";
+                + evidence.votes().getFirst().subject().block().shortHex() + " is over the limits";
     }
 
     private static void slashed(Block block, Map<String, String> fields) {

@@ -16,8 +16,8 @@ public final class FullCollections {
     /** Returns a check to run about once a second. It does nothing with another collector. */
     public static Runnable check() {
         Optional<MemoryPoolMXBean> old = ManagementFactory.getMemoryPoolMXBeans().stream()
-                        .filter(pool -> pool.getName().equals("Tenured Gen"))
-                        .findFirst();
+                .filter(pool -> pool.getName().equals("Tenured Gen"))
+                .findFirst();
         return () -> old.ifPresent(pool -> {
             if (isDue(pool.getUsage().getUsed(), pool.getCollectionUsage().getUsed())) {
                 System.gc();

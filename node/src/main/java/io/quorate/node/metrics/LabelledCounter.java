@@ -31,7 +31,7 @@ final class LabelledCounter {
     /** Creates the series of these label values at zero: Prometheus's {@code rate} misses a series' first increase. */
     LabelledCounter startingAtZero(String... values) {
         for (String value : values) {
-            var unused = counter(List.of(value));
+            var _ = counter(List.of(value));
         }
         return this;
     }

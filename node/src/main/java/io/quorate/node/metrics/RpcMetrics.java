@@ -52,7 +52,7 @@ public final class RpcMetrics {
                         MAX_ERROR_SERIES)
                 .startingAtZero("missing", "unknown", "expired");
         errors.add(0, UNKNOWN, label(ErrorCode.METHOD_NOT_FOUND));
-        var unused = duration(UNKNOWN);
+        var _ = duration(UNKNOWN);
     }
 
     /** Begins to time a call. The result takes the call's error, or nothing if it has succeeded. */

@@ -97,7 +97,7 @@ public final class Workers implements AutoCloseable {
     public void runUntil(CompletableFuture<?> answer, ResourceScope from, Runnable step, Runnable refuse) {
         queue(from, step, refuse, task -> {
             Runnable cancel = queue.addCancellable(task);
-            var unused = answer.whenComplete((done, failure) -> cancel.run());
+            var _ = answer.whenComplete((done, failure) -> cancel.run());
         });
     }
 

@@ -29,7 +29,7 @@ record EpochEvents(
     /** Call once, before the network starts. */
     void onStart() {
         publishSet();
-        var unused = switchKey();
+        var _ = switchKey();
     }
 
     void onNextEpoch() {
@@ -49,7 +49,7 @@ record EpochEvents(
      */
     void onSignerKeys() {
         background.execute(() -> {
-            var unused = switchKey();
+            var _ = switchKey();
             network.reintroduce();
         });
     }

@@ -135,7 +135,7 @@ final class Maintenance implements AutoCloseable {
 
     /** A task that {@link #close} interrupts fails too, but says nothing about the disk. */
     private void logFailure(CompletableFuture<?> task) {
-        var unused = task.whenComplete((done, failure) -> {
+        var _ = task.whenComplete((done, failure) -> {
             if (failure != null && !thread.isShutdown() && failure.getCause() instanceof StorageException cause) {
                 LOG.warn("{}", cause.getMessage());
             }

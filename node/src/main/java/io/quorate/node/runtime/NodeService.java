@@ -80,7 +80,7 @@ public interface NodeService {
      * reason of a refusal, or empty if the transaction is pending or already final.
      */
     default CompletableFuture<Optional<Rejection>> submit(Transaction transaction) {
-        return submit(List.of(transaction)).get(0);
+        return submit(List.of(transaction)).getFirst();
     }
 
     /**

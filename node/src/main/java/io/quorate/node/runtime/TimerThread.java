@@ -27,14 +27,14 @@ record TimerThread(ScheduledExecutorService executor) implements AutoCloseable {
 
     /** Runs a task repeatedly, with this delay before each run. */
     void every(Duration delay, Runnable task) {
-        var unused = executor.scheduleWithFixedDelay(
+        var _ = executor.scheduleWithFixedDelay(
                 () -> run(task), delay.toMillis(), delay.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Runs each task once, after this delay. */
     Executor delayed(Duration delay) {
         return task -> {
-            var unused = executor.schedule(() -> run(task), delay.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = executor.schedule(() -> run(task), delay.toMillis(), TimeUnit.MILLISECONDS);
         };
     }
 

@@ -53,7 +53,7 @@ final class Pkcs11Token {
                                         + ": connect it, and check its label and this user's access to it"
                                 : "several tokens have the label " + label + ": give each a label of its own");
             }
-            return new Pkcs11Token(label, found.get(0).openSession(true));
+            return new Pkcs11Token(label, found.getFirst().openSession(true));
         } catch (PKCS11Exception e) {
             throw failed(label, "open a session", e);
         }

@@ -54,7 +54,7 @@ abstract class SignerChannel extends SimpleChannelInboundHandler<ByteBuf> {
 
     /** Sends a message, and runs {@code done} when it has left or failed. */
     final void send(byte[] message, Runnable done) {
-        var unused = channel.writeAndFlush(channel.alloc()
+        var _ = channel.writeAndFlush(channel.alloc()
                         .buffer(Integer.BYTES + message.length)
                         .writeInt(message.length)
                         .writeBytes(message))
@@ -62,6 +62,6 @@ abstract class SignerChannel extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     final void close() {
-        var unused = channel.close();
+        var _ = channel.close();
     }
 }

@@ -120,7 +120,7 @@ public final class SignerClient implements AutoCloseable {
         SignerClient client = new SignerClient(address, resolver, own, chain, scheme, keyring, inbox);
         keyring.useSigner(
                 request -> client.loop.execute(() -> client.session.ifPresent(open -> open.request(request))));
-        var unused = client.loop.scheduleWithFixedDelay(
+        var _ = client.loop.scheduleWithFixedDelay(
                 () -> client.session.ifPresent(SignerSession::tick), 1, 1, TimeUnit.SECONDS);
         client.dialer.setDaemon(true);
         client.dialer.start();
@@ -180,7 +180,7 @@ public final class SignerClient implements AutoCloseable {
                 // Every reader of the findings sees this text, so the address that Netty appends is removed.
                 report(
                         NodeSigning.SIGNER_ABSENT,
-                        Transport.reason(Objects.requireNonNull(e.getCause())).replace(": " + sockets.get(0), ""));
+                        Transport.reason(Objects.requireNonNull(e.getCause())).replace(": " + sockets.getFirst(), ""));
             }
         } catch (UnknownHostException e) {
             report(NodeSigning.SIGNER_ABSENT, "cannot resolve its host name");

@@ -110,7 +110,7 @@ public final class SignerHome {
             throw OperatorException.usage("a signer holds at most " + SignerReply.MAX_KEYS
                     + " keys: move one that was replaced out of " + keys());
         }
-        var unused = keystore(root).loadOrGenerate(KeyPurpose.NODE.id(), KeyPurpose.NODE, passphrase);
+        var _ = keystore(root).loadOrGenerate(KeyPurpose.NODE.id(), KeyPurpose.NODE, passphrase);
         return keys().resolve(name);
     }
 

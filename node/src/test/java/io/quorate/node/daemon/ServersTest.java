@@ -45,8 +45,8 @@ class ServersTest {
             ClusterNode alice = cluster.node("alice");
             cluster.awaitBlocks(1);
             cluster.stop("bob");
-            var unusedFirst = alice.write("first", "without a quorum");
-            var unusedSecond = alice.write("second", "without a quorum");
+            var _ = alice.write("first", "without a quorum");
+            var _ = alice.write("second", "without a quorum");
             cluster.await(
                     "both writes are pending", () -> alice.node().pending().size() == 2);
 

@@ -69,7 +69,7 @@ class ObserversTest {
         List<String> expected = new ArrayList<>();
 
         for (Method method : Observer.class.getMethods()) {
-            var unused = method.invoke(
+            var _ = method.invoke(
                     both,
                     Stream.of(method.getParameterTypes())
                             .map(type -> samples.stream()

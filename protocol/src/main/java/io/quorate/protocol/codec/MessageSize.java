@@ -23,22 +23,27 @@ public final class MessageSize {
     public static long of(Message message) {
         return ENVELOPE_BYTES
                 + switch (message) {
-case Message.ProposalMessage sent -> of(sent.proposal().block(), sent.entry())
+                    case Message.ProposalMessage sent ->
+                        of(sent.proposal().block(), sent.entry())
                                 + sent.proposal().vote().signature().length();
-case Message.BlockResponse response -> of(response.block(), response.finalization());
-case Message.CompactProposal sent -> BlockHeader.BYTES
+                    case Message.BlockResponse response -> of(response.block(), response.finalization());
+                    case Message.CompactProposal sent ->
+                        BlockHeader.BYTES
                                 + (long) sent.names().size() * (Hash.SIZE + FIELD_BYTES)
                                 + sent.vote().signature().length()
                                 + sent.entry().map(MessageSize::of).orElse(0L);
-case Message.BlockTransactions answer -> of(answer.transactions());
-case Message.BlockRequest request ->
-                        request.positions().length();
-case Message.VoteMessage sent ->
-                        sent.vote().signature().length();
-case Message.CertificateMessage sent -> of(sent.certificate());
-case Message.TransactionsMessage sent -> of(sent.transactions());
-case Message.SnapshotMessage snapshot -> snapshot.content().length;
-case Message.StatusMessage _, Message.VoteRequest _, Message.RangeRequest _, Message.EvidenceMessage _, Message.HistoryRequest _, Message.HistoryResponse _ -> 0;
+                    case Message.BlockTransactions answer -> of(answer.transactions());
+                    case Message.BlockRequest request -> request.positions().length();
+                    case Message.VoteMessage sent -> sent.vote().signature().length();
+                    case Message.CertificateMessage sent -> of(sent.certificate());
+                    case Message.TransactionsMessage sent -> of(sent.transactions());
+                    case Message.SnapshotMessage snapshot -> snapshot.content().length;
+                    case Message.StatusMessage _,
+                            Message.VoteRequest _,
+                            Message.RangeRequest _,
+                            Message.EvidenceMessage _,
+                            Message.HistoryRequest _,
+                            Message.HistoryResponse _ -> 0;
                 };
     }
 

@@ -30,25 +30,26 @@ final class ReceiptForm {
         wire.addAllSteps(toWire(receipt.steps()).getStepsList());
         receipt.descent().forEach(header -> wire.addDescent(bytes(header)));
         switch (receipt.claim()) {
-case Receipt.Entry entry -> wire.setEntry(entry(entry));
-case Receipt.Entries several -> {
-            several.entries().forEach(entry -> wire.getEntriesBuilder().addEntries(entry(entry)));
-            several.predecessors()
-                    .forEach(value -> wire.getEntriesBuilder().addPredecessors(ByteString.copyFrom(value)));
+            case Receipt.Entry entry -> wire.setEntry(entry(entry));
+            case Receipt.Entries several -> {
+                several.entries().forEach(entry -> wire.getEntriesBuilder().addEntries(entry(entry)));
+                several.predecessors()
+                        .forEach(value -> wire.getEntriesBuilder().addPredecessors(ByteString.copyFrom(value)));
+            }
+            case Receipt.Execution execution -> {
+                wire.setExecution(Wire.ExecutionClaim.newBuilder()
+                        .setResult(ByteString.copyFrom(execution.result().toBytes()))
+                        .setIndex(execution.index())
+                        .addAllSiblings(execution.siblings().stream()
+                                .map(ReceiptForm::bytes)
+                                .toList()));
+                execution
+                        .content()
+                        .ifPresent(
+                                content -> wire.getExecutionBuilder().setContent(ByteString.copyFrom(content.bytes())));
+            }
+            case Receipt.Unexecuted unexecuted -> wire.setUnexecuted(unexecuted(unexecuted));
         }
-case Receipt.Execution execution -> {
-            wire.setExecution(Wire.ExecutionClaim.newBuilder()
-                    .setResult(ByteString.copyFrom(execution.result().toBytes()))
-                    .setIndex(execution.index())
-                    .addAllSiblings(execution.siblings().stream()
-                            .map(ReceiptForm::bytes)
-                            .toList()));
-            execution
-                    .content()
-                    .ifPresent(content -> wire.getExecutionBuilder().setContent(ByteString.copyFrom(content.bytes())));
-        }
-case Receipt.Unexecuted unexecuted -> wire.setUnexecuted(unexecuted(unexecuted));
-}
         return wire;
     }
 

@@ -54,35 +54,41 @@ public final class SignerCodec {
     public static byte[] encode(SignerCall call) {
         SignerWire.SignerCall.Builder wire = SignerWire.SignerCall.newBuilder();
         switch (call) {
-case SignerCall.Open open -> wire.setOpen(SignerWire.SignerCall.Open.newBuilder()
-                    .setVersion(VERSION)
-                    .setChainId(ToWire.shared(open.chain().hash().toBytes()))
-                    .setStanding(open.standing().code()));
-case SignerCall.Ping ping -> wire.setPing(SignerWire.SignerCall.Ping.newBuilder()
-                    .setStanding(ping.standing().code()));
-case SigningRequest.OfVote vote -> wire.setVote(SignerWire.SignerCall.UnsignedVote.newBuilder()
-                    .setKey(ToWire.shared(vote.key().toBytes()))
-                    .setSubject(ToWire.subject(vote.subject()))
-                    .setHeader(vote.proposed()
-                            .map(header -> ToWire.shared(header.toBytes()))
-                            .orElse(ByteString.EMPTY)));
-case SigningRequest.OfQuery query -> wire.setQuery(ToWire.historyQuery(query.query()));
-case SigningRequest.OfAnswer answer -> wire.setAnswer(ToWire.historyAnswer(answer.answer()));
-}
+            case SignerCall.Open open ->
+                wire.setOpen(SignerWire.SignerCall.Open.newBuilder()
+                        .setVersion(VERSION)
+                        .setChainId(ToWire.shared(open.chain().hash().toBytes()))
+                        .setStanding(open.standing().code()));
+            case SignerCall.Ping ping ->
+                wire.setPing(SignerWire.SignerCall.Ping.newBuilder()
+                        .setStanding(ping.standing().code()));
+            case SigningRequest.OfVote vote ->
+                wire.setVote(SignerWire.SignerCall.UnsignedVote.newBuilder()
+                        .setKey(ToWire.shared(vote.key().toBytes()))
+                        .setSubject(ToWire.subject(vote.subject()))
+                        .setHeader(vote.proposed()
+                                .map(header -> ToWire.shared(header.toBytes()))
+                                .orElse(ByteString.EMPTY)));
+            case SigningRequest.OfQuery query -> wire.setQuery(ToWire.historyQuery(query.query()));
+            case SigningRequest.OfAnswer answer -> wire.setAnswer(ToWire.historyAnswer(answer.answer()));
+        }
         return wire.build().toByteArray();
     }
 
     public static byte[] encode(SignerReply reply) {
         SignerWire.SignerReply.Builder wire = SignerWire.SignerReply.newBuilder();
         switch (reply) {
-case SignerReply.Opened opened -> wire.setOpened(SignerWire.SignerReply.Opened.newBuilder()
-                    .addAllKeys(opened.keys().stream().map(SignerCodec::toWire).toList()));
-case SignerReply.Signed signed -> wire.setSignature(ToWire.signature(signed.signature()));
-case SignerReply.NotSigned refused -> wire.setRefused(SignerWire.SignerReply.Refused.newBuilder()
-                    .setCause(refused.cause().code())
-                    .setReason(refused.reason()));
-case SignerReply.Pong _ -> {} // the empty message
-}
+            case SignerReply.Opened opened ->
+                wire.setOpened(SignerWire.SignerReply.Opened.newBuilder()
+                        .addAllKeys(
+                                opened.keys().stream().map(SignerCodec::toWire).toList()));
+            case SignerReply.Signed signed -> wire.setSignature(ToWire.signature(signed.signature()));
+            case SignerReply.NotSigned refused ->
+                wire.setRefused(SignerWire.SignerReply.Refused.newBuilder()
+                        .setCause(refused.cause().code())
+                        .setReason(refused.reason()));
+            case SignerReply.Pong _ -> {} // the empty message
+        }
         return wire.build().toByteArray();
     }
 

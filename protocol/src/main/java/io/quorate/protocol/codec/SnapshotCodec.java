@@ -46,21 +46,24 @@ final class SnapshotCodec {
     static byte[] encode(SnapshotContent content) {
         Snapshot.Builder wire = Snapshot.newBuilder();
         switch (content) {
-case Query query -> wire.setQuery(Snapshot.Query.newBuilder()
-                    .setHead(query.head().number())
-                    .setEpoch(query.epoch().number())
-                    .setTrusted(query.trusted().number())
-                    .setStaged(query.staged().number())
-                    .setBootstrap(query.bootstrap()));
-case Reply reply -> wire.setReply(toWire(reply));
-case Request request -> wire.setRequest(Snapshot.Request.newBuilder()
-                    .setHeight(request.height().number())
-                    .setStart(ToWire.shared(request.from()))
-                    .setEnd(ToWire.shared(request.to())));
-case Part part -> wire.setPart(toWire(part));
-case None none -> wire.setNone(
-                    Snapshot.Unavailable.newBuilder().setHeight(none.height().number()));
-}
+            case Query query ->
+                wire.setQuery(Snapshot.Query.newBuilder()
+                        .setHead(query.head().number())
+                        .setEpoch(query.epoch().number())
+                        .setTrusted(query.trusted().number())
+                        .setStaged(query.staged().number())
+                        .setBootstrap(query.bootstrap()));
+            case Reply reply -> wire.setReply(toWire(reply));
+            case Request request ->
+                wire.setRequest(Snapshot.Request.newBuilder()
+                        .setHeight(request.height().number())
+                        .setStart(ToWire.shared(request.from()))
+                        .setEnd(ToWire.shared(request.to())));
+            case Part part -> wire.setPart(toWire(part));
+            case None none ->
+                wire.setNone(Snapshot.Unavailable.newBuilder()
+                        .setHeight(none.height().number()));
+        }
         return wire.build().toByteArray();
     }
 

@@ -73,7 +73,7 @@ public sealed interface SnapshotContent {
 
         /** The header of the snapshot's block. */
         public BlockHeader header() {
-            return path.get(path.size() - 1).header();
+            return path.getLast().header();
         }
     }
 
@@ -104,9 +104,7 @@ public sealed interface SnapshotContent {
 
         /** The key to ask for next. */
         public byte[] next() {
-            return entries.isEmpty()
-                    ? from
-                    : entries.get(entries.size() - 1).key().successor();
+            return entries.isEmpty() ? from : entries.getLast().key().successor();
         }
     }
 

@@ -120,24 +120,28 @@ final class ToWire {
     static Wire.Evidence evidence(Evidence evidence) {
         Wire.Evidence.Builder wire = Wire.Evidence.newBuilder();
         switch (evidence) {
-case Evidence.ConflictingVotes votes -> wire.setConflictingVotes(Wire.ConflictingVotes.newBuilder()
-                    .setFirst(vote(votes.first()))
-                    .setSecond(vote(votes.second())));
-case Evidence.InvalidHeader header -> wire.setInvalidHeader(Wire.InvalidHeader.newBuilder()
-                    .setVote(vote(header.vote()))
-                    .setHeader(shared(header.header().toBytes())));
-case Evidence.InvalidTransaction transaction -> wire.setInvalidTransaction(Wire.InvalidTransaction.newBuilder()
-                    .setVote(vote(transaction.vote()))
-                    .setHeader(shared(transaction.header().toBytes()))
-                    .setIndex(transaction.path().index())
-                    .addAllSiblings(transaction.path().siblings().stream()
-                            .map(sibling -> shared(sibling.toBytes()))
-                            .toList())
-                    .setTransaction(shared(transaction.transaction().bytes())));
-case Evidence.ConflictingCertificates certificates -> wire.setConflictingCertificates(Wire.ConflictingCertificates.newBuilder()
-                    .setFirst(certificate(certificates.first()))
-                    .setSecond(certificate(certificates.second())));
-}
+            case Evidence.ConflictingVotes votes ->
+                wire.setConflictingVotes(Wire.ConflictingVotes.newBuilder()
+                        .setFirst(vote(votes.first()))
+                        .setSecond(vote(votes.second())));
+            case Evidence.InvalidHeader header ->
+                wire.setInvalidHeader(Wire.InvalidHeader.newBuilder()
+                        .setVote(vote(header.vote()))
+                        .setHeader(shared(header.header().toBytes())));
+            case Evidence.InvalidTransaction transaction ->
+                wire.setInvalidTransaction(Wire.InvalidTransaction.newBuilder()
+                        .setVote(vote(transaction.vote()))
+                        .setHeader(shared(transaction.header().toBytes()))
+                        .setIndex(transaction.path().index())
+                        .addAllSiblings(transaction.path().siblings().stream()
+                                .map(sibling -> shared(sibling.toBytes()))
+                                .toList())
+                        .setTransaction(shared(transaction.transaction().bytes())));
+            case Evidence.ConflictingCertificates certificates ->
+                wire.setConflictingCertificates(Wire.ConflictingCertificates.newBuilder()
+                        .setFirst(certificate(certificates.first()))
+                        .setSecond(certificate(certificates.second())));
+        }
         return wire.build();
     }
 

@@ -55,22 +55,21 @@ public final class WireCodec {
     private static Wire.Envelope.Builder envelope(Message message) {
         Wire.Envelope.Builder wire = Wire.Envelope.newBuilder();
         return switch (message) {
-case Message.ProposalMessage proposal -> wire.setProposal(body(proposal));
-case Message.VoteMessage sent -> wire.setVote(ToWire.vote(sent.vote()));
-case Message.CertificateMessage sent ->
-                wire.setCertificate(ToWire.certificate(sent.certificate()));
-case Message.TransactionsMessage sent -> wire.setTransactions(body(sent));
-case Message.StatusMessage sent -> wire.setStatus(ToWire.status(sent.status()));
-case Message.VoteRequest request -> wire.setVoteRequest(ToWire.round(request.round()));
-case Message.BlockRequest request -> wire.setBlockRequest(body(request));
-case Message.RangeRequest request -> wire.setRangeRequest(body(request));
-case Message.BlockResponse response -> wire.setBlockResponse(body(response));
-case Message.EvidenceMessage sent -> wire.setEvidence(ToWire.evidence(sent.evidence()));
-case Message.HistoryRequest request -> wire.setHistoryRequest(body(request));
-case Message.HistoryResponse response -> wire.setHistoryResponse(body(response));
-case Message.CompactProposal proposal -> wire.setCompactProposal(body(proposal));
-case Message.BlockTransactions answer -> wire.setBlockTransactions(body(answer));
-case Message.SnapshotMessage snapshot -> wire.setSnapshot(ByteString.copyFrom(snapshot.content()));
+            case Message.ProposalMessage proposal -> wire.setProposal(body(proposal));
+            case Message.VoteMessage sent -> wire.setVote(ToWire.vote(sent.vote()));
+            case Message.CertificateMessage sent -> wire.setCertificate(ToWire.certificate(sent.certificate()));
+            case Message.TransactionsMessage sent -> wire.setTransactions(body(sent));
+            case Message.StatusMessage sent -> wire.setStatus(ToWire.status(sent.status()));
+            case Message.VoteRequest request -> wire.setVoteRequest(ToWire.round(request.round()));
+            case Message.BlockRequest request -> wire.setBlockRequest(body(request));
+            case Message.RangeRequest request -> wire.setRangeRequest(body(request));
+            case Message.BlockResponse response -> wire.setBlockResponse(body(response));
+            case Message.EvidenceMessage sent -> wire.setEvidence(ToWire.evidence(sent.evidence()));
+            case Message.HistoryRequest request -> wire.setHistoryRequest(body(request));
+            case Message.HistoryResponse response -> wire.setHistoryResponse(body(response));
+            case Message.CompactProposal proposal -> wire.setCompactProposal(body(proposal));
+            case Message.BlockTransactions answer -> wire.setBlockTransactions(body(answer));
+            case Message.SnapshotMessage snapshot -> wire.setSnapshot(ByteString.copyFrom(snapshot.content()));
         };
     }
 

@@ -73,7 +73,7 @@ final class BlockBudget {
             if (included.size() == chosen.size()) {
                 return full ? BUDGET : NONE_PENDING;
             }
-            int reached = included.isEmpty() ? 0 : chosen.lastIndexOf(included.get(included.size() - 1)) + 1;
+            int reached = included.isEmpty() ? 0 : chosen.lastIndexOf(included.getLast()) + 1;
             return full && 2 * reached > chosen.size() ? BUDGET : APPLICATION;
         }
     }

@@ -382,7 +382,7 @@ final class BlockTree {
             oldest = keptFor(Reason.PROPOSED).oldestExcept(added);
         }
         while (bytes() > memory.bytes()) {
-            drop(levels.lastEntry().getValue().get(0));
+            drop(levels.lastEntry().getValue().getFirst());
         }
     }
 

@@ -282,7 +282,7 @@ final class EquivocationDetector {
         // proposals. In a closed view that no longer matters, and the schedule may have forgotten its leader.
         if (state.view().isAfter(epoch.closed())
                 && evidence.misbehaviour() != Misbehaviour.INVALID_PROPOSAL
-                && evidence.votes().get(0).subject().kind() == VoteKind.NOTARIZE
+                && evidence.votes().getFirst().subject().kind() == VoteKind.NOTARIZE
                 && evidence.accused().contains(epoch.leader(state.view()))) {
             state.recordLeaderEquivocated();
         }

@@ -46,7 +46,7 @@ final class ProposalAssembler {
         if (state.hasProposal() || subjects.size() != 1) {
             return;
         }
-        VoteSubject subject = subjects.get(0);
+        VoteSubject subject = subjects.getFirst();
         Vote vote = state.tally().voteOf(leader, subject).orElseThrow();
         tree.checked(subject.block()).ifPresent(block -> equivocations.onProposal(epoch, state, vote, block));
         Optional<Block> held =

@@ -201,10 +201,11 @@ final class Proposer {
                 return impossible(reason);
             }
             if (chosen.size() == 1) {
-                transactions.ban(chosen.get(0));
+                transactions.ban(chosen.getFirst());
                 context.ports()
                         .observer()
-                        .unproposable(epoch.round(), Optional.of(chosen.get(0).id()), reason);
+                        .unproposable(
+                                epoch.round(), Optional.of(chosen.getFirst().id()), reason);
             }
             // One transaction that cannot be executed must neither stop the chain nor displace the others. So the first
             // half is tried again and again, until it can be executed or only the culprit is left.

@@ -91,7 +91,7 @@ public final class EvidencePool {
     private boolean hasRoom(Evidence evidence) {
         if (evidence.misbehaviour() == Misbehaviour.COLLUSION
                 && entries.keySet().stream()
-                                .map(held -> held.get(0))
+                                .map(held -> held.getFirst())
                                 .filter(held -> held.misbehaviour() == Misbehaviour.COLLUSION
                                         && held.epoch().equals(evidence.round().epoch()))
                                 .count()
@@ -106,8 +106,8 @@ public final class EvidencePool {
         return entries.keySet().stream()
                 .filter(held -> switch (incoming) {
                     case INVALID_PROPOSAL -> false;
-                    case EQUIVOCATION -> held.get(0).misbehaviour() == Misbehaviour.INVALID_PROPOSAL;
-                    case COLLUSION -> held.get(0).misbehaviour() != Misbehaviour.COLLUSION;
+                    case EQUIVOCATION -> held.getFirst().misbehaviour() == Misbehaviour.INVALID_PROPOSAL;
+                    case COLLUSION -> held.getFirst().misbehaviour() != Misbehaviour.COLLUSION;
                 })
                 .reduce((older, newer) -> newer);
     }

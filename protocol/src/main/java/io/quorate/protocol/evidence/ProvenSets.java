@@ -38,7 +38,7 @@ final class ProvenSets {
         long index = epoch.number() - from.number();
         while (!ended && sets.size() <= index) {
             Epoch last = from.plus(sets.size() - 1L);
-            ValidatorSet voting = sets.get(sets.size() - 1);
+            ValidatorSet voting = sets.getLast();
             Optional<ValidatorSet> next = witness.epoch(last.next())
                     .filter(start -> start.proof()
                             .filter(proof -> proves(proof, last, voting, start.set()))

@@ -176,13 +176,22 @@ public final class Ingress {
     /** Returns the subject of a vote or certificate, or of the certificate that comes with a proposal or a block. */
     private static Optional<VoteSubject> certified(Message message) {
         return switch (message) {
-case Message.VoteMessage sent -> Optional.of(sent.vote().subject());
-case Message.CertificateMessage sent ->
+            case Message.VoteMessage sent -> Optional.of(sent.vote().subject());
+            case Message.CertificateMessage sent ->
                 Optional.of(sent.certificate().subject());
-case Message.ProposalMessage _, Message.CompactProposal _ -> message.entry().map(Certificate::subject);
-case Message.BlockResponse response ->
-                response.finalization().map(Certificate::subject);
-case Message.TransactionsMessage _, Message.StatusMessage _, Message.BlockTransactions _, Message.VoteRequest _, Message.BlockRequest _, Message.RangeRequest _, Message.EvidenceMessage _, Message.HistoryRequest _, Message.HistoryResponse _, Message.SnapshotMessage _ -> Optional.empty();
+            case Message.ProposalMessage _, Message.CompactProposal _ ->
+                message.entry().map(Certificate::subject);
+            case Message.BlockResponse response -> response.finalization().map(Certificate::subject);
+            case Message.TransactionsMessage _,
+                    Message.StatusMessage _,
+                    Message.BlockTransactions _,
+                    Message.VoteRequest _,
+                    Message.BlockRequest _,
+                    Message.RangeRequest _,
+                    Message.EvidenceMessage _,
+                    Message.HistoryRequest _,
+                    Message.HistoryResponse _,
+                    Message.SnapshotMessage _ -> Optional.empty();
         };
     }
 

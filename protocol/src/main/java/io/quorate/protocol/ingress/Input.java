@@ -25,18 +25,14 @@ import java.util.Optional;
  */
 public sealed interface Input {
 
-
     /** A peer has connected. The key is the consensus key that the peer has proved to hold, if any. */
-    record Connected(PeerId peer, Optional<PublicKey> validator) implements Input {
-    }
+    record Connected(PeerId peer, Optional<PublicKey> validator) implements Input {}
 
     /** A peer disconnected. */
-    record Disconnected(PeerId peer) implements Input {
-    }
+    record Disconnected(PeerId peer) implements Input {}
 
     /** A timer fired. */
-    record Fired(Timer timer) implements Input {
-    }
+    record Fired(Timer timer) implements Input {}
 
     /** A remote signer has begun to serve this node. The signatures of its stored votes are verified. */
     record SignerOpened(List<SignerReply.HeldKey> keys) implements Input {
@@ -46,8 +42,7 @@ public sealed interface Input {
     }
 
     /** A remote signer has answered a request. The signature is verified. */
-    record Signed(SigningRequest request, Signature signature) implements Input {
-    }
+    record Signed(SigningRequest request, Signature signature) implements Input {}
 
     /**
      * Transactions of clients that have passed every {@link TransactionCheck}. They are added together: if a block has
@@ -60,8 +55,7 @@ public sealed interface Input {
     }
 
     /** A peer has sent an invalid message, for which it is penalized. */
-    record InvalidMessage(PeerId from, PeerFault peerFault, String reason) implements Input {
-    }
+    record InvalidMessage(PeerId from, PeerFault peerFault, String reason) implements Input {}
 
     /**
      * A peer's message that {@link Ingress} accepted.
@@ -89,48 +83,39 @@ public sealed interface Input {
     /** What a message means for the replica, with the parts that ingress has verified. */
     sealed interface Content {
 
-
         /** Content that only repeats what the replica knows. It was not verified, and must not be trusted. */
         sealed interface Repeated extends Content {}
 
         /** A vote for a subject of which the replica holds a certificate. */
-        record LateVote(Vote vote) implements Repeated {
-        }
+        record LateVote(Vote vote) implements Repeated {}
 
         /** A certificate for a subject of which the replica holds one, perhaps with other signers. */
-        record KnownCertificate(Certificate certificate) implements Repeated {
-        }
+        record KnownCertificate(Certificate certificate) implements Repeated {}
 
         /** Evidence of an offence that the replica knows. */
-        record KnownEvidence(Evidence evidence) implements Repeated {
-        }
+        record KnownEvidence(Evidence evidence) implements Repeated {}
 
         /** The vote of a {@link Message.VoteMessage}. */
-        record NewVote(Verified<Vote> vote) implements Content {
-        }
+        record NewVote(Verified<Vote> vote) implements Content {}
 
         /**
          * A vote that was not verified, because the verified votes before it are expected to complete its quorum. See
          * {@link ExpectedQuorums}.
          */
-        record SurplusVote(Vote vote) implements Content {
-        }
+        record SurplusVote(Vote vote) implements Content {}
 
         /** The proposal of a {@link Message.ProposalMessage}, and the certificate with it if that is new and useful. */
         record NewProposal(Verified<CheckedProposal> proposal, Optional<Verified<Certificate>> entry)
-                implements Content {
-        }
+                implements Content {}
 
         /**
          * The vote and the certificate of a proposal whose block was not verified, and must not be used. See {@link
          * ProposalFilter}.
          */
-        record ProposalVote(Verified<Vote> vote, Optional<Verified<Certificate>> entry) implements Content {
-        }
+        record ProposalVote(Verified<Vote> vote, Optional<Verified<Certificate>> entry) implements Content {}
 
         /** The vote and the certificate of a proposal whose body is the sender's fault. The vote may be evidence. */
-        record VoteWithBadBody(ProposalVote vote, PeerFault peerFault, String reason) implements Content {
-        }
+        record VoteWithBadBody(ProposalVote vote, PeerFault peerFault, String reason) implements Content {}
 
         /**
          * The vote and the certificate of a {@link Message.CompactProposal} whose names match its header.
@@ -139,16 +124,13 @@ public sealed interface Input {
          */
         record NewCompactProposal(
                 Verified<Vote> vote, Optional<Verified<Certificate>> entry, List<Transaction> received)
-                implements Content {
-        }
+                implements Content {}
 
         /** The transactions are not verified until their block is. */
-        record RequestedTransactions(Message.BlockTransactions answer) implements Content {
-        }
+        record RequestedTransactions(Message.BlockTransactions answer) implements Content {}
 
         /** The certificate of a {@link Message.CertificateMessage}. */
-        record NewCertificate(Verified<Certificate> certificate) implements Content {
-        }
+        record NewCertificate(Verified<Certificate> certificate) implements Content {}
 
         /**
          * The transactions of a {@link Message.TransactionsMessage} that have passed every {@link TransactionCheck}.
@@ -160,45 +142,36 @@ public sealed interface Input {
         }
 
         /** The block of a {@link Message.BlockResponse}, and its finalization if that is new. */
-        record NewBlock(Verified<CheckedBlock> block, Optional<Verified<Certificate>> finalization) implements Content {
-        }
+        record NewBlock(Verified<CheckedBlock> block, Optional<Verified<Certificate>> finalization)
+                implements Content {}
 
         /**
          * A block of a range that no certificate of its own names. Only the finalization, if that is new, was verified.
          */
-        record UnprovenBlock(Block block, Optional<Verified<Certificate>> finalization) implements Content {
-        }
+        record UnprovenBlock(Block block, Optional<Verified<Certificate>> finalization) implements Content {}
 
         /** The evidence of a {@link Message.EvidenceMessage}. */
-        record NewEvidence(Verified<Evidence> evidence) implements Content {
-        }
+        record NewEvidence(Verified<Evidence> evidence) implements Content {}
 
         /** The well-formed content of a {@link Message.SnapshotMessage}. */
-        record Snapshot(SnapshotContent content) implements Content {
-        }
+        record Snapshot(SnapshotContent content) implements Content {}
 
         /** The status of the peer. A status is not signed, so it is only the peer's claim. */
-        record PeerStatus(Status status) implements Content {
-        }
+        record PeerStatus(Status status) implements Content {}
 
         /** The peer asks for the certificates of a round, or for its votes if there is no certificate. */
-        record VotesRequested(Round round) implements Content {
-        }
+        record VotesRequested(Round round) implements Content {}
 
         /** The peer asks for a block by its id. */
-        record BlockRequested(Message.BlockRequest request) implements Content {
-        }
+        record BlockRequested(Message.BlockRequest request) implements Content {}
 
         /** A validator that has started asks which of its votes this replica holds. Its signature is verified. */
-        record HistoryRequested(Message.HistoryRequest request) implements Content {
-        }
+        record HistoryRequested(Message.HistoryRequest request) implements Content {}
 
         /** A validator answers such a request. Its signature and the votes in the answer are verified. */
-        record HistoryAnswered(Message.HistoryResponse response) implements Content {
-        }
+        record HistoryAnswered(Message.HistoryResponse response) implements Content {}
 
         /** The message is not meant for a replica. */
-        record Ignored() implements Content {
-        }
+        record Ignored() implements Content {}
     }
 }

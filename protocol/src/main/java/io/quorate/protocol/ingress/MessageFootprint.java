@@ -44,26 +44,31 @@ public final class MessageFootprint {
 
     private static long content(Message message) {
         return switch (message) {
-case Message.ProposalMessage proposal -> bytes(proposal.proposal().block().transactions())
+            case Message.ProposalMessage proposal ->
+                bytes(proposal.proposal().block().transactions())
                         + proposal.entry().map(MessageFootprint::bytes).orElse(0L);
-case Message.BlockResponse response -> bytes(response.block().transactions())
+            case Message.BlockResponse response ->
+                bytes(response.block().transactions())
                         + response.finalization().map(MessageFootprint::bytes).orElse(0L);
-case Message.CompactProposal proposal -> MESSAGE_BYTES
+            case Message.CompactProposal proposal ->
+                MESSAGE_BYTES
                         + proposal.names().size() * NAME_BYTES
                         + proposal.entry().map(MessageFootprint::bytes).orElse(0L);
-case Message.BlockTransactions answer -> bytes(answer.transactions());
-case Message.BlockRequest request ->
+            case Message.BlockTransactions answer -> bytes(answer.transactions());
+            case Message.BlockRequest request ->
                 MESSAGE_BYTES + request.positions().length();
-case Message.HistoryRequest request -> MESSAGE_BYTES + request.query().validator().length() + excess(request.signature());
-case Message.HistoryResponse response -> {
+            case Message.HistoryRequest request ->
+                MESSAGE_BYTES + request.query().validator().length() + excess(request.signature());
+            case Message.HistoryResponse response -> {
                 List<Vote> votes = response.answer().votes();
                 yield MESSAGE_BYTES + votes.size() * VOTE_BYTES + excess(votes) + excess(response.signature());
             }
-case Message.TransactionsMessage sent -> bytes(sent.transactions());
-case Message.CertificateMessage sent -> bytes(sent.certificate());
-case Message.EvidenceMessage sent -> bytes(sent.evidence());
-case Message.StatusMessage sent -> bytes(sent.status());
-case Message.VoteMessage _, Message.VoteRequest _, Message.RangeRequest _, Message.SnapshotMessage _ -> MESSAGE_BYTES;
+            case Message.TransactionsMessage sent -> bytes(sent.transactions());
+            case Message.CertificateMessage sent -> bytes(sent.certificate());
+            case Message.EvidenceMessage sent -> bytes(sent.evidence());
+            case Message.StatusMessage sent -> bytes(sent.status());
+            case Message.VoteMessage _, Message.VoteRequest _, Message.RangeRequest _, Message.SnapshotMessage _ ->
+                MESSAGE_BYTES;
         };
     }
 

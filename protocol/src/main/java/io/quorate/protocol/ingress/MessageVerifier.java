@@ -71,24 +71,27 @@ final class MessageVerifier {
 
     private VerificationResult<? extends Content> content(Message message, boolean known, EpochSets sets) {
         return switch (message) {
-case Message.VoteMessage sent -> vote(sent.vote(), known, sets);
-case Message.ProposalMessage _, Message.CompactProposal _ -> proposal(message, known, sets);
-case Message.BlockTransactions answer -> {
+            case Message.VoteMessage sent -> vote(sent.vote(), known, sets);
+            case Message.ProposalMessage _, Message.CompactProposal _ -> proposal(message, known, sets);
+            case Message.BlockTransactions answer -> {
                 // The hashes are computed here, so that the replica's thread need not.
                 answer.transactions().forEach(Transaction::leafHash);
                 yield unverified(new Content.RequestedTransactions(answer));
             }
-case Message.CertificateMessage sent -> certificate(sent.certificate(), known, sets);
-case Message.BlockResponse response -> block(response, known, sets);
-case Message.EvidenceMessage sent -> evidence(sent.evidence(), known, sets);
-case Message.HistoryRequest request -> verifier.historyRequest(request, sets).map(valid -> new Content.HistoryRequested(request));
-case Message.HistoryResponse response -> verifier.historyResponse(response, sets, answeredVotes)
+            case Message.CertificateMessage sent -> certificate(sent.certificate(), known, sets);
+            case Message.BlockResponse response -> block(response, known, sets);
+            case Message.EvidenceMessage sent -> evidence(sent.evidence(), known, sets);
+            case Message.HistoryRequest request ->
+                verifier.historyRequest(request, sets).map(valid -> new Content.HistoryRequested(request));
+            case Message.HistoryResponse response ->
+                verifier.historyResponse(response, sets, answeredVotes)
                         .map(valid -> new Content.HistoryAnswered(response));
-case Message.StatusMessage sent -> unverified(new Content.PeerStatus(sent.status()));
-case Message.VoteRequest request -> unverified(new Content.VotesRequested(request.round()));
-case Message.BlockRequest request -> unverified(new Content.BlockRequested(request));
+            case Message.StatusMessage sent -> unverified(new Content.PeerStatus(sent.status()));
+            case Message.VoteRequest request -> unverified(new Content.VotesRequested(request.round()));
+            case Message.BlockRequest request -> unverified(new Content.BlockRequested(request));
             // Transactions belong to TransactionAdmission, ranges to RangeServer, and snapshots to Ingress.snapshot.
-case Message.TransactionsMessage _, Message.RangeRequest _, Message.SnapshotMessage _ -> unverified(new Content.Ignored());
+            case Message.TransactionsMessage _, Message.RangeRequest _, Message.SnapshotMessage _ ->
+                unverified(new Content.Ignored());
         };
     }
 

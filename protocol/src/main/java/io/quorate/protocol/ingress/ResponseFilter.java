@@ -49,11 +49,22 @@ public final class ResponseFilter implements Network {
     /** Returns whether a received message should be processed. Each request admits its response once. */
     public boolean admit(PeerId from, Message message) {
         return switch (message) {
-case Message.BlockResponse response -> takeBlock(from, response);
-case Message.BlockTransactions answer -> takeTransactions(from, answer);
-case Message.SnapshotMessage snapshot ->
+            case Message.BlockResponse response -> takeBlock(from, response);
+            case Message.BlockTransactions answer -> takeTransactions(from, answer);
+            case Message.SnapshotMessage snapshot ->
                 SnapshotContent.expectsReply(snapshot.content()) || takeSnapshotReply(from);
-case Message.ProposalMessage _, Message.CompactProposal _, Message.VoteMessage _, Message.CertificateMessage _, Message.TransactionsMessage _, Message.StatusMessage _, Message.VoteRequest _, Message.BlockRequest _, Message.RangeRequest _, Message.EvidenceMessage _, Message.HistoryRequest _, Message.HistoryResponse _ -> true;
+            case Message.ProposalMessage _,
+                    Message.CompactProposal _,
+                    Message.VoteMessage _,
+                    Message.CertificateMessage _,
+                    Message.TransactionsMessage _,
+                    Message.StatusMessage _,
+                    Message.VoteRequest _,
+                    Message.BlockRequest _,
+                    Message.RangeRequest _,
+                    Message.EvidenceMessage _,
+                    Message.HistoryRequest _,
+                    Message.HistoryResponse _ -> true;
         };
     }
 
@@ -81,11 +92,13 @@ case Message.ProposalMessage _, Message.CompactProposal _, Message.VoteMessage _
     public void send(PeerId peer, Message message) {
         // A request is recorded before it is sent, since the response may arrive at once.
         switch (message) {
-case Message.BlockRequest request -> record(peer, made -> made.blocks.add(request));
-case Message.RangeRequest request -> record(peer, made -> made.blocks.add(request));
-case Message.SnapshotMessage snapshot when SnapshotContent.expectsReply(snapshot.content()) -> record(peer, made -> made.snapshotReplies = Math.min(MAX_SNAPSHOT_REPLIES, made.snapshotReplies + 1));
-default -> {}
-}
+            case Message.BlockRequest request -> record(peer, made -> made.blocks.add(request));
+            case Message.RangeRequest request -> record(peer, made -> made.blocks.add(request));
+            case Message.SnapshotMessage snapshot
+            when SnapshotContent.expectsReply(snapshot.content()) ->
+                record(peer, made -> made.snapshotReplies = Math.min(MAX_SNAPSHOT_REPLIES, made.snapshotReplies + 1));
+            default -> {}
+        }
         network.send(peer, message);
     }
 

@@ -23,12 +23,12 @@ public final class JournalIndex {
 
     public void add(Entry entry) {
         switch (entry) {
-case Entry.Signed signed -> votes.add(signed.vote().subject());
-case Entry.Held held -> certificates.add(held.certificate().subject());
-case Entry.Stored stored -> blocks.put(stored.block().id(), stored.block());
-case Entry.Floor raised when raised.round().isAfter(floor) -> floor = raised.round();
-default -> {}
-}
+            case Entry.Signed signed -> votes.add(signed.vote().subject());
+            case Entry.Held held -> certificates.add(held.certificate().subject());
+            case Entry.Stored stored -> blocks.put(stored.block().id(), stored.block());
+            case Entry.Floor raised when raised.round().isAfter(floor) -> floor = raised.round();
+            default -> {}
+        }
     }
 
     public void clear() {

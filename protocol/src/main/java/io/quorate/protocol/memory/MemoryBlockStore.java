@@ -89,7 +89,7 @@ public final class MemoryBlockStore implements BlockStore {
     /** Simulates a power loss that drops the last {@code lost} of the commits that were not synced. */
     public void losePower(int lost) {
         for (int i = 0; i < lost; i++) {
-            revert(commits.remove(commits.size() - 1), undo.removeLast());
+            revert(commits.removeLast(), undo.removeLast());
         }
         archived.clear();
         unsyncedUnfinalized.clear();
@@ -174,9 +174,8 @@ public final class MemoryBlockStore implements BlockStore {
     public Optional<Head> head() {
         return commits.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Head(
-                        commits.get(commits.size() - 1).block(),
-                        epochs.lastEntry().getValue()));
+                : Optional.of(
+                        new Head(commits.getLast().block(), epochs.lastEntry().getValue()));
     }
 
     /** The height of the head; 0 if the store is empty. */
@@ -336,7 +335,7 @@ public final class MemoryBlockStore implements BlockStore {
                 || (!commits.isEmpty()
                         && !block.header()
                                 .parent()
-                                .equals(commits.get(commits.size() - 1).block().id()))) {
+                                .equals(commits.getLast().block().id()))) {
             throw new IllegalStateException(block + " does not follow the head");
         }
         commits.add(commit);
@@ -378,7 +377,7 @@ public final class MemoryBlockStore implements BlockStore {
         undo.clear();
         unsyncedUnfinalized.forEach(block -> unfinalized.put(block.id(), block));
         unsyncedUnfinalized.clear();
-        Commit last = commits.remove(commits.size() - 1);
+        Commit last = commits.removeLast();
         archived.addAll(0, last.held());
         commits.add(new Commit(
                 last.block(),

@@ -66,10 +66,7 @@ public final class MemoryStaging implements StagingStore, StagingStore.Area {
                     MemoryState.creating(
                             state.tailMap(StateKey.of(StagingStore.treeRange().to()))),
                     List.of(),
-                    Optional.of(beginning
-                            .origin()
-                            .get(beginning.origin().size() - 1)
-                            .certificate()),
+                    Optional.of(beginning.origin().getLast().certificate()),
                     Optional.of(beginning.epoch())
                             .filter(epoch ->
                                     epoch.block().equals(beginning.head().id())),

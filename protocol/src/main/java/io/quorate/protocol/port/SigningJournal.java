@@ -42,22 +42,17 @@ public interface SigningJournal {
     /** One entry. */
     sealed interface Entry {
 
-
         /** A vote that this replica signed. */
-        record Signed(Vote vote) implements Entry {
-        }
+        record Signed(Vote vote) implements Entry {}
 
         /** A certificate that this replica holds. */
-        record Held(Certificate certificate) implements Entry {
-        }
+        record Held(Certificate certificate) implements Entry {}
 
         /** A block that was not final when it was written. */
-        record Stored(Block block) implements Entry {
-        }
+        record Stored(Block block) implements Entry {}
 
         /** Evidence that was not on chain when it was written. */
-        record PooledEvidence(Evidence evidence) implements Entry {
-        }
+        record PooledEvidence(Evidence evidence) implements Entry {}
 
         /**
          * Another node signs with this replica's key, so this replica signs nothing unless the epoch is over. In the journal of a
@@ -69,15 +64,12 @@ public interface SigningJournal {
         }
 
         /** The votes of this round are forgotten, at the operator's request. */
-        record Resumed(Round round) implements Entry {
-        }
+        record Resumed(Round round) implements Entry {}
 
         /** The key may have signed votes that this journal lacks. */
-        record Doubt() implements Entry {
-        }
+        record Doubt() implements Entry {}
 
         /** Nothing may be signed in this round or an earlier one. */
-        record Floor(Round round) implements Entry {
-        }
+        record Floor(Round round) implements Entry {}
     }
 }

@@ -16,12 +16,18 @@ public enum TrafficClass {
 
     public static TrafficClass of(Message message) {
         return switch (message) {
-case Message.VoteMessage _, Message.CertificateMessage _, Message.StatusMessage _, Message.VoteRequest _, Message.BlockRequest _, Message.RangeRequest _, Message.HistoryRequest _ -> VOTES;
-case Message.ProposalMessage _, Message.CompactProposal _ -> PROPOSALS;
-case Message.BlockTransactions _ -> ANSWERS;
-case Message.BlockResponse response -> response.byId() ? ANSWERS : CATCH_UP;
-case Message.TransactionsMessage _, Message.EvidenceMessage _, Message.HistoryResponse _ -> GOSSIP;
-case Message.SnapshotMessage _ -> CATCH_UP;
+            case Message.VoteMessage _,
+                    Message.CertificateMessage _,
+                    Message.StatusMessage _,
+                    Message.VoteRequest _,
+                    Message.BlockRequest _,
+                    Message.RangeRequest _,
+                    Message.HistoryRequest _ -> VOTES;
+            case Message.ProposalMessage _, Message.CompactProposal _ -> PROPOSALS;
+            case Message.BlockTransactions _ -> ANSWERS;
+            case Message.BlockResponse response -> response.byId() ? ANSWERS : CATCH_UP;
+            case Message.TransactionsMessage _, Message.EvidenceMessage _, Message.HistoryResponse _ -> GOSSIP;
+            case Message.SnapshotMessage _ -> CATCH_UP;
         };
     }
 }

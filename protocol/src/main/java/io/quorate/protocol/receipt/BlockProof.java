@@ -32,12 +32,12 @@ public record BlockProof(Optional<Receipt.Checkpoint> checkpoint, List<Step> ste
 
     /** The certified block that finalizes the proven one: the same block, or a descendant. */
     public Step last() {
-        return steps.get(steps.size() - 1);
+        return steps.getLast();
     }
 
     /** The header of the block that is proven final. */
     public BlockHeader proven() {
-        return descent.isEmpty() ? last().header() : descent.get(0);
+        return descent.isEmpty() ? last().header() : descent.getFirst();
     }
 
     List<BlockHeader> headers() {

@@ -190,7 +190,7 @@ public final class ReceiptBuilder {
 
     private Optional<List<Step>> wholePath(BlockHeader block, EpochStart epoch) {
         List<Step> end = endOfPath(block, epoch);
-        return steps(Optional.empty(), end.get(0).header())
+        return steps(Optional.empty(), end.getFirst().header())
                 .map(steps ->
                         Stream.concat(steps.stream(), end.stream().skip(1)).toList())
                 .filter(steps -> steps.size() <= Receipt.MAX_STEPS);
@@ -233,7 +233,7 @@ public final class ReceiptBuilder {
                 return Optional.of(origin.subList(0, i + 1));
             }
         }
-        Step last = origin.get(origin.size() - 1);
+        Step last = origin.getLast();
         return extend(new ArrayList<>(origin), Trust.of(last.header(), last.set()), target);
     }
 
@@ -282,7 +282,7 @@ public final class ReceiptBuilder {
 
     /** The first of some steps that follows from the trusted block. A proof of that block's own epoch gains nothing. */
     private static Optional<Step> firstReached(Trust trust, List<Step> candidates) {
-        Step first = candidates.get(0);
+        Step first = candidates.getFirst();
         return candidates.stream()
                 .filter(step -> step.equals(first) || step.header().epoch().isAfter(trust.epoch()))
                 .filter(trust::reaches)

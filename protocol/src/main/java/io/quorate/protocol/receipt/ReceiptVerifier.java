@@ -121,7 +121,7 @@ public final class ReceiptVerifier {
 
     /** Whether the first of some certified headers follows from genesis, provided that its signatures are valid. */
     public boolean beginsAtGenesis(List<Step> steps) {
-        return Trust.of(genesis).reaches(steps.get(0));
+        return Trust.of(genesis).reaches(steps.getFirst());
     }
 
     /**
@@ -136,7 +136,7 @@ public final class ReceiptVerifier {
      * about the first one: see {@link #beginsAtGenesis} and {@link #links}. Returns the first failed check, if any.
      */
     public Optional<Outcome.Unproven> verifyFromFirst(List<Step> steps) {
-        Step first = steps.get(0);
+        Step first = steps.getFirst();
         return verify(
                 new Trust(
                         Height.ZERO,
@@ -169,7 +169,7 @@ public final class ReceiptVerifier {
      * @param path verified from genesis or from its first step
      */
     public boolean links(Height height, ValidatorSet set, List<Step> link, List<Step> path) {
-        Step target = path.get(path.size() - 1);
+        Step target = path.getLast();
         Trust trust = new Trust(height, Epoch.ZERO, set, set.hash());
         for (Step step : path) {
             // An earlier step would hand the trust back to validators that may have left since.
@@ -180,7 +180,7 @@ public final class ReceiptVerifier {
             }
         }
         return !link.isEmpty()
-                && link.get(link.size() - 1).header().equals(target.header())
+                && link.getLast().header().equals(target.header())
                 && verify(trust, link).isEmpty();
     }
 
@@ -305,18 +305,18 @@ public final class ReceiptVerifier {
 
     private void checkClaim(Receipt receipt) throws CheckFailedException {
         switch (receipt.claim()) {
-case Receipt.Entry entry -> check(receipt.proven(), entry);
-case Receipt.Entries several -> check(receipt.proven(), several);
-case Receipt.Execution execution -> check(receipt.proven(), execution);
-case Receipt.Unexecuted unexecuted -> check(receipt.proven(), unexecuted);
-}
+            case Receipt.Entry entry -> check(receipt.proven(), entry);
+            case Receipt.Entries several -> check(receipt.proven(), several);
+            case Receipt.Execution execution -> check(receipt.proven(), execution);
+            case Receipt.Unexecuted unexecuted -> check(receipt.proven(), unexecuted);
+        }
     }
 
     private void check(BlockHeader header, Receipt.Entries several) throws CheckFailedException {
         for (Receipt.Entry entry : several.entries()) {
             checkProof(header, entry);
         }
-        Receipt.Entry last = several.entries().get(several.entries().size() - 1);
+        Receipt.Entry last = several.entries().getLast();
         Optional<byte[]> later = last.value();
         for (int i = several.predecessors().size() - 1; i >= 0; i--) {
             byte[] earlier = several.predecessors().get(i);

@@ -68,7 +68,7 @@ final class CheckedJournal implements SigningJournal {
 
     @Override
     public void replace(List<Entry> live) {
-        Round next = !live.isEmpty() && live.get(0) instanceof Entry.Floor first ? first.round() : Round.GENESIS;
+        Round next = !live.isEmpty() && live.getFirst() instanceof Entry.Floor first ? first.round() : Round.GENESIS;
         CoreInvariant.FLOOR_RISES.require(!floor.isAfter(next), next);
         journal.replace(live);
         floor = next;

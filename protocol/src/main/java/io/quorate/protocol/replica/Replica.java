@@ -245,33 +245,33 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     /** Passes an input to the part that handles it. */
-private void route(Input input) {
-switch (input) {
-case Input.Received received -> {
-if (effects.rules().isSupported() || isHandledWithoutUpgrade(received.message())) {
-                route(received);
+    private void route(Input input) {
+        switch (input) {
+            case Input.Received received -> {
+                if (effects.rules().isSupported() || isHandledWithoutUpgrade(received.message())) {
+                    route(received);
+                }
             }
-}
-case Input.InvalidMessage invalid -> {
-// A node that lacks an upgrade cannot tell what is valid, so it blames nobody.
-            if (effects.rules().isSupported()) {
-                outbox.penalize(invalid.from(), invalid.peerFault(), invalid.reason());
+            case Input.InvalidMessage invalid -> {
+                // A node that lacks an upgrade cannot tell what is valid, so it blames nobody.
+                if (effects.rules().isSupported()) {
+                    outbox.penalize(invalid.from(), invalid.peerFault(), invalid.reason());
+                }
             }
-}
-case Input.Fired fired -> route(fired.timer());
-case Input.Signed signed -> {
-signer.onSigned(signed.request(), signed.signature());
-            consensus.progress();
-}
-case Input.SignerOpened opened -> keyGuard.onSignerOpened(opened.keys());
-case Input.Submitted submitted -> {
-addFromClients(submitted.transactions());
-            hasSubmitted = true;
-}
-case Input.Connected connected -> addPeer(connected.peer(), connected.validator());
-case Input.Disconnected disconnected -> removePeer(disconnected.peer());
-}
-}
+            case Input.Fired fired -> route(fired.timer());
+            case Input.Signed signed -> {
+                signer.onSigned(signed.request(), signed.signature());
+                consensus.progress();
+            }
+            case Input.SignerOpened opened -> keyGuard.onSignerOpened(opened.keys());
+            case Input.Submitted submitted -> {
+                addFromClients(submitted.transactions());
+                hasSubmitted = true;
+            }
+            case Input.Connected connected -> addPeer(connected.peer(), connected.validator());
+            case Input.Disconnected disconnected -> removePeer(disconnected.peer());
+        }
+    }
 
     /**
      * Returns whether a message is handled in an epoch that needs an upgrade which this node lacks. Such a node cannot
@@ -294,55 +294,57 @@ case Input.Disconnected disconnected -> removePeer(disconnected.peer());
     }
 
     /** Passes what ingress made of one peer's message to the part that handles it. */
-private void route(Input.Received received) {
-PeerId from = received.from();
-switch (received.content()) {
-case Content.NewVote content -> votes.onVote(from, content.vote());
-case Content.SurplusVote content -> votes.onSurplusVote(from, content.vote());
-case Content.LateVote content -> votes.onLateVote(from, content.vote());
-case Content.NewProposal content -> {
-votes.onEntry(received, content.entry());
-            blocks.onProposal(from, content.proposal());
-}
-case Content.ProposalVote content -> {
-votes.onEntry(received, content.entry());
-            blocks.onProposalVote(from, received.message(), content.vote());
-}
-case Content.VoteWithBadBody content -> {
-outbox.penalize(from, content.peerFault(), content.reason());
-            votes.onEntry(received, content.vote().entry());
-            votes.onVote(from, content.vote().vote());
-}
-case Content.NewCompactProposal content -> {
-votes.onEntry(received, content.entry());
-            blocks.onCompactProposal(from, (Message.CompactProposal) received.message(), content);
-}
-case Content.RequestedTransactions content -> fetcher.onAnswer(content.answer());
-case Content.NewCertificate content -> votes.onUnsolicitedCertificate(content.certificate());
-case Content.KnownCertificate content -> votes.onRepeatedCertificate(from, content.certificate());
-case Content.NewTransactions content -> onTransactions(from, content.transactions());
-case Content.NewBlock content -> blocks.onBlock(from, (Message.BlockResponse) received.message(), content);
-case Content.UnprovenBlock content -> blocks.onUnprovenBlock(from, (Message.BlockResponse) received.message(), content);
-case Content.NewEvidence content -> onEvidence(from, content.evidence());
-case Content.KnownEvidence content -> requests.withinShare(from, () -> onRepeatedEvidence(from, content.evidence()));
-case Content.PeerStatus content -> onStatus(from, content.status());
-case Content.VotesRequested content -> requests.onRequest(from, new Message.VoteRequest(content.round()));
-case Content.BlockRequested content -> {
-requests.onRequest(from, content.request());
-            if (content.request().isPartial()) {
-                peers.validator(from, set())
-                        .ifPresent(validator ->
-                                consensus.onAsked(validator, content.request().block()));
+    private void route(Input.Received received) {
+        PeerId from = received.from();
+        switch (received.content()) {
+            case Content.NewVote content -> votes.onVote(from, content.vote());
+            case Content.SurplusVote content -> votes.onSurplusVote(from, content.vote());
+            case Content.LateVote content -> votes.onLateVote(from, content.vote());
+            case Content.NewProposal content -> {
+                votes.onEntry(received, content.entry());
+                blocks.onProposal(from, content.proposal());
             }
-}
-case Content.HistoryRequested content -> keyGuard.onRequest(from, content.request());
-case Content.HistoryAnswered content -> keyGuard.onResponse(from, content.response(), now);
-case Content.Snapshot _ -> {
-// Snapshots are served and fetched by the state machines of the package sync.
-}
-case Content.Ignored _ -> {}
-}
-}
+            case Content.ProposalVote content -> {
+                votes.onEntry(received, content.entry());
+                blocks.onProposalVote(from, received.message(), content.vote());
+            }
+            case Content.VoteWithBadBody content -> {
+                outbox.penalize(from, content.peerFault(), content.reason());
+                votes.onEntry(received, content.vote().entry());
+                votes.onVote(from, content.vote().vote());
+            }
+            case Content.NewCompactProposal content -> {
+                votes.onEntry(received, content.entry());
+                blocks.onCompactProposal(from, (Message.CompactProposal) received.message(), content);
+            }
+            case Content.RequestedTransactions content -> fetcher.onAnswer(content.answer());
+            case Content.NewCertificate content -> votes.onUnsolicitedCertificate(content.certificate());
+            case Content.KnownCertificate content -> votes.onRepeatedCertificate(from, content.certificate());
+            case Content.NewTransactions content -> onTransactions(from, content.transactions());
+            case Content.NewBlock content -> blocks.onBlock(from, (Message.BlockResponse) received.message(), content);
+            case Content.UnprovenBlock content ->
+                blocks.onUnprovenBlock(from, (Message.BlockResponse) received.message(), content);
+            case Content.NewEvidence content -> onEvidence(from, content.evidence());
+            case Content.KnownEvidence content ->
+                requests.withinShare(from, () -> onRepeatedEvidence(from, content.evidence()));
+            case Content.PeerStatus content -> onStatus(from, content.status());
+            case Content.VotesRequested content -> requests.onRequest(from, new Message.VoteRequest(content.round()));
+            case Content.BlockRequested content -> {
+                requests.onRequest(from, content.request());
+                if (content.request().isPartial()) {
+                    peers.validator(from, set())
+                            .ifPresent(validator -> consensus.onAsked(
+                                    validator, content.request().block()));
+                }
+            }
+            case Content.HistoryRequested content -> keyGuard.onRequest(from, content.request());
+            case Content.HistoryAnswered content -> keyGuard.onResponse(from, content.response(), now);
+            case Content.Snapshot _ -> {
+                // Snapshots are served and fetched by the state machines of the package sync.
+            }
+            case Content.Ignored _ -> {}
+        }
+    }
 
     private void begin(BlockTime time) {
         now = time;
@@ -493,14 +495,14 @@ case Content.Ignored _ -> {}
     // ---- timers
 
     /** Passes a timer that has fired to the part that armed it. */
-private void route(Timer timer) {
-switch (timer) {
-case Timer.OfRound ofRound -> consensus.onTimer(ofRound);
-case Timer.Repair _ -> repair.onTimer();
-case Timer.Continue _ -> consensus.progress();
-case Timer.Tick _ -> tick();
-}
-}
+    private void route(Timer timer) {
+        switch (timer) {
+            case Timer.OfRound ofRound -> consensus.onTimer(ofRound);
+            case Timer.Repair _ -> repair.onTimer();
+            case Timer.Continue _ -> consensus.progress();
+            case Timer.Tick _ -> tick();
+        }
+    }
 
     private void sendPeriodicStatus() {
         Status status = repair.status(consensus.lateVotes().minorityVotes());

@@ -135,7 +135,7 @@ final class TransactionPool {
     void addOwn(Transaction transaction, ConsensusState state, BlockTime now) {
         own.put(transaction.id(), transaction);
         // The transaction is kept above in any case, so it does not matter if the mempool is full.
-        var unused = add(Verified.trusted(transaction), Optional.empty(), state, now);
+        var _ = add(Verified.trusted(transaction), Optional.empty(), state, now);
     }
 
     boolean contains(TransactionId id) {

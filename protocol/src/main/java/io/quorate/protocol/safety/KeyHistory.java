@@ -64,14 +64,14 @@ public final class KeyHistory {
 
     private void restore(Entry entry) {
         switch (entry) {
-case Entry.Floor floor -> {
-            hasFloor = true;
-            rules.raiseFloor(floor.round());
+            case Entry.Floor floor -> {
+                hasFloor = true;
+                rules.raiseFloor(floor.round());
+            }
+            case Entry.Silenced silenced -> closed.add(silenced.epoch());
+            case Entry.Signed signed -> record(signed.vote());
+            default -> {}
         }
-case Entry.Silenced silenced -> closed.add(silenced.epoch());
-case Entry.Signed signed -> record(signed.vote());
-default -> {}
-}
     }
 
     /** Signs a vote if that is safe. A stored vote is returned instead of signing anew. */
@@ -106,7 +106,7 @@ default -> {}
         rules.record(vote);
         List<Vote> votes = votes();
         if (votes.size() > SignerReply.MAX_VOTES) {
-            Round lowest = votes.get(0).subject().round();
+            Round lowest = votes.getFirst().subject().round();
             if (lowest.epoch().isAfter(floor().epoch())) {
                 closed.add(floor().epoch());
                 if (closed.size() > MAX_CLOSED_EPOCHS) {

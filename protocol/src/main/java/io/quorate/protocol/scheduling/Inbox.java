@@ -289,11 +289,22 @@ public final class Inbox {
         } else if (input instanceof Input.Received received) {
             Message message = received.message();
             transactions = switch (message) {
-case Message.TransactionsMessage sent ->
-                    sent.transactions().size();
-case Message.BlockResponse response ->
+                case Message.TransactionsMessage sent -> sent.transactions().size();
+                case Message.BlockResponse response ->
                     response.block().transactions().size();
-case Message.ProposalMessage _, Message.CompactProposal _, Message.BlockTransactions _, Message.VoteMessage _, Message.CertificateMessage _, Message.StatusMessage _, Message.VoteRequest _, Message.BlockRequest _, Message.RangeRequest _, Message.EvidenceMessage _, Message.HistoryRequest _, Message.HistoryResponse _, Message.SnapshotMessage _ -> 1;
+                case Message.ProposalMessage _,
+                        Message.CompactProposal _,
+                        Message.BlockTransactions _,
+                        Message.VoteMessage _,
+                        Message.CertificateMessage _,
+                        Message.StatusMessage _,
+                        Message.VoteRequest _,
+                        Message.BlockRequest _,
+                        Message.RangeRequest _,
+                        Message.EvidenceMessage _,
+                        Message.HistoryRequest _,
+                        Message.HistoryResponse _,
+                        Message.SnapshotMessage _ -> 1;
             };
         }
         return Math.max(1, Math.min(BULK_PER_STEP, transactions));

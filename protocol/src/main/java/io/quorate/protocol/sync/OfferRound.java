@@ -133,7 +133,7 @@ final class OfferRound {
                 anchored));
         if (candidates.size() > MAX_CANDIDATES) {
             candidates.sort(preference());
-            candidates.remove(0);
+            candidates.removeFirst();
         }
     }
 

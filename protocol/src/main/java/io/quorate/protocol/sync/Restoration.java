@@ -151,7 +151,7 @@ public final class Restoration implements AutoCloseable {
         if (leaves.isEmpty()
                 && missing >= MIN_COPIED_LEAVES
                 && !entries.isEmpty()
-                && entries.get(0).key().isProven()) {
+                && entries.getFirst().key().isProven()) {
             LeafSet set = staging().leafSet(Math.max(missing, expected()));
             layout.forLeaves(staging(), set::add);
             leaves = Optional.of(set);
@@ -166,8 +166,7 @@ public final class Restoration implements AutoCloseable {
             return staged;
         }
         StateRange span = new StateRange(
-                entries.get(0).key().toBytes(),
-                entries.get(entries.size() - 1).key().toBytes());
+                entries.getFirst().key().toBytes(), entries.getLast().key().toBytes());
         return last(span).isPresent() ? staged : key -> span.contains(key) ? Optional.empty() : staged.get(key);
     }
 

@@ -123,20 +123,21 @@ public final class SnapshotSync implements AutoCloseable {
      */
     public void step(BlockTime now, Input input) {
         switch (input) {
-case Input.Connected connected -> peers.connected(connected.peer(), connected.validator());
-case Input.Disconnected disconnected -> peers.disconnected(disconnected.peer());
-case Input.InvalidMessage rejected -> peers.reject(rejected.from(), rejected.peerFault(), rejected.reason());
-case Input.Fired _ when !finished -> onTick(now);
-case Input.Received received when received.content() instanceof Input.Content.Snapshot snapshot
-                && peers.has(received.from()) -> {
-            if (snapshot.content() instanceof Reply reply) {
-                round.ifPresent(open -> open.onReply(received.from(), reply, now));
-            } else {
-                download.ifPresent(running -> running.onReply(received.from(), snapshot.content()));
+            case Input.Connected connected -> peers.connected(connected.peer(), connected.validator());
+            case Input.Disconnected disconnected -> peers.disconnected(disconnected.peer());
+            case Input.InvalidMessage rejected ->
+                peers.reject(rejected.from(), rejected.peerFault(), rejected.reason());
+            case Input.Fired _ when !finished -> onTick(now);
+            case Input.Received received
+            when received.content() instanceof Input.Content.Snapshot snapshot && peers.has(received.from()) -> {
+                if (snapshot.content() instanceof Reply reply) {
+                    round.ifPresent(open -> open.onReply(received.from(), reply, now));
+                } else {
+                    download.ifPresent(running -> running.onReply(received.from(), snapshot.content()));
+                }
             }
+            default -> {}
         }
-default -> {}
-}
         round.filter(OfferRound::isOver).ifPresent(this::decide);
         download.ifPresent(this::checkDownload);
     }
@@ -251,7 +252,7 @@ default -> {}
             return;
         }
         finished = bootstrap;
-        status = needed.isEmpty() ? new SyncStatus.Following() : blocked(over, needed.get(0), head);
+        status = needed.isEmpty() ? new SyncStatus.Following() : blocked(over, needed.getFirst(), head);
     }
 
     private SyncStatus blocked(OfferRound over, OfferRound.Candidate best, Height head) {

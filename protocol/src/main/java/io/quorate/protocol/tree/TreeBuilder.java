@@ -51,12 +51,12 @@ public final class TreeBuilder {
         if (count <= Bucket.CAPACITY) {
             byte[] bytes = new byte[count * Bucket.LEAF_BYTES];
             for (int leaf = 0; leaf < count; leaf++) {
-                System.arraycopy(ahead.remove(0), 0, bytes, leaf * Bucket.LEAF_BYTES, Bucket.LEAF_BYTES);
+                System.arraycopy(ahead.removeFirst(), 0, bytes, leaf * Bucket.LEAF_BYTES, Bucket.LEAF_BYTES);
             }
             Bucket bucket = new Bucket(bytes, count);
             return new Built(bucket, output.append(bucket));
         }
-        byte[] first = ahead.get(0);
+        byte[] first = ahead.getFirst();
         Built left = subtree(withBit(first, depth, 0), depth + 1);
         Built right = subtree(withBit(first, depth, 1), depth + 1);
         byte[] summary = new byte[Branch.SUMMARY_BYTES];

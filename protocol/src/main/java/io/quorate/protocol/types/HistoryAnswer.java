@@ -44,8 +44,6 @@ public record HistoryAnswer(
 
     /** The round up to which an incomplete answer holds all votes. */
     public Round upTo() {
-        return votes.isEmpty()
-                ? query.above()
-                : votes.get(votes.size() - 1).subject().round();
+        return votes.isEmpty() ? query.above() : votes.getLast().subject().round();
     }
 }

@@ -29,20 +29,25 @@ public sealed interface Message {
     /** Number of signatures in this message, those of transactions included. */
     default int signatureCount() {
         return switch (this) {
-case ProposalMessage message -> 1 + message.proposal().block().transactions().size() + signatureCount(message.entry());
-case BlockResponse response -> response.block().transactions().size() + signatureCount(response.finalization());
-case EvidenceMessage sent -> {
+            case ProposalMessage message ->
+                1 + message.proposal().block().transactions().size() + signatureCount(message.entry());
+            case BlockResponse response ->
+                response.block().transactions().size() + signatureCount(response.finalization());
+            case EvidenceMessage sent -> {
                 Evidence evidence = sent.evidence();
                 yield evidence.votes().size() + (evidence instanceof Evidence.InvalidTransaction ? 1 : 0);
             }
-case CertificateMessage sent ->
-                sent.certificate().signatures().size();
-case TransactionsMessage sent -> sent.transactions().size();
-case HistoryResponse response ->
-                1 + response.answer().votes().size();
-case CompactProposal _ -> 1 + signatureCount(entry());
-case VoteMessage _, HistoryRequest _ -> 1;
-case StatusMessage _, BlockTransactions _, VoteRequest _, BlockRequest _, RangeRequest _, SnapshotMessage _ -> 0;
+            case CertificateMessage sent -> sent.certificate().signatures().size();
+            case TransactionsMessage sent -> sent.transactions().size();
+            case HistoryResponse response -> 1 + response.answer().votes().size();
+            case CompactProposal _ -> 1 + signatureCount(entry());
+            case VoteMessage _, HistoryRequest _ -> 1;
+            case StatusMessage _,
+                    BlockTransactions _,
+                    VoteRequest _,
+                    BlockRequest _,
+                    RangeRequest _,
+                    SnapshotMessage _ -> 0;
         };
     }
 

@@ -193,12 +193,12 @@ public record Receipt(
 
     /** The certified block that finalizes the claim's block. */
     public Step last() {
-        return steps.get(steps.size() - 1);
+        return steps.getLast();
     }
 
     /** The header that the claim is proven under. */
     public BlockHeader proven() {
-        return descent.isEmpty() ? last().header() : descent.get(0);
+        return descent.isEmpty() ? last().header() : descent.getFirst();
     }
 
     /** The length that the encoding of this receipt must not exceed. */

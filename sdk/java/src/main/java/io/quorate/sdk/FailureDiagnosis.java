@@ -31,7 +31,7 @@ record FailureDiagnosis(RpcConnection connection) {
         FailureFacts decisive = all.stream()
                 .filter(each -> each.reason() == Reason.UNAVAILABLE)
                 .findFirst()
-                .orElse(all.get(0));
+                .orElse(all.getFirst());
         return new FailureFacts(
                 decisive.reason(),
                 decisive.mayPass(),

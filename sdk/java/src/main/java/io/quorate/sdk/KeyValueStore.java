@@ -114,7 +114,7 @@ public final class KeyValueStore {
 
     private boolean isMet(Operation operation, String method, ObjectNode parameters) {
         try {
-            var unused = signing.execute(operation, method, parameters);
+            var _ = signing.execute(operation, method, parameters);
             return true;
         } catch (QuorateException e) {
             String code = e.code().orElse("");
@@ -151,7 +151,7 @@ public final class KeyValueStore {
     }
 
     private static String requireKey(String key) {
-        var unused = KvCalls.delete(VerifyingReader.fullKey(Objects.requireNonNull(key, "key")));
+        var _ = KvCalls.delete(VerifyingReader.fullKey(Objects.requireNonNull(key, "key")));
         return key;
     }
 

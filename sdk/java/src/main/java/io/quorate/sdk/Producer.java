@@ -180,7 +180,7 @@ final class Producer {
             forgetIfIdle(lane);
         }
         if (!firstOfEach.isEmpty()) {
-            AppendException first = firstOfEach.get(0);
+            AppendException first = firstOfEach.getFirst();
             QuorateException all = new QuorateException(first.failure().lasting(), mayHaveTakenEffect, first);
             firstOfEach.stream().skip(1).forEach(all::addSuppressed);
             throw all;
@@ -225,7 +225,7 @@ final class Producer {
             synchronized (Producer.this) {
                 batch = backlog.nextBatch();
             }
-            PendingAppend<?> first = batch.get(0);
+            PendingAppend<?> first = batch.getFirst();
             try {
                 if (appender.isEmpty() || !conditions.equals(first.conditions())) {
                     appender = Optional.of(signing.appender(log, first.conditions()));
@@ -244,7 +244,7 @@ final class Producer {
         }
 
         private void complete(List<LogAnswers.Appended> outcomes) {
-            if (outcomes.get(0).created().orElse(false)) {
+            if (outcomes.getFirst().created().orElse(false)) {
                 LOG.info("an append has created the log {}", log);
             }
             synchronized (Producer.this) {

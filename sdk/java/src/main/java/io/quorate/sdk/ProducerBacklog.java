@@ -48,7 +48,7 @@ final class ProducerBacklog {
         List<PendingAppend<?>> batch = new ArrayList<>();
         for (Queued queued : waiting) {
             PendingAppend<?> append = queued.append();
-            if (batch.size() == LogAnswers.MAX_BATCH || (!batch.isEmpty() && !append.canShareWith(batch.get(0)))) {
+            if (batch.size() == LogAnswers.MAX_BATCH || (!batch.isEmpty() && !append.canShareWith(batch.getFirst()))) {
                 break;
             }
             batch.add(append);

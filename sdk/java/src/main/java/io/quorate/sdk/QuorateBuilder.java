@@ -244,7 +244,7 @@ public final class QuorateBuilder {
         Genesis chain = genesis.or(() -> profile.flatMap(QuorateBuilder::genesisOf))
                 .orElseThrow(() -> missing("the chain's genesis", "genesis or developmentChain", "chain"));
         // An unknown signature scheme must be refused while there is nothing to close.
-        var unused = new OfflineVerifier(chain);
+        var _ = new OfflineVerifier(chain);
         if (key.isEmpty()) {
             profile.flatMap(saved -> saved.file("key-file")).ifPresent(this::keyFile);
         }

@@ -37,7 +37,7 @@ final class SigningByNode implements Signing {
     @Override
     public Executed execute(Operation operation, String method, ObjectNode parameters) {
         // A wrong URL must fail a read, and not leave the outcome of a write unknown.
-        var unused = member();
+        var _ = member();
         Height before = chain.client().connection().height();
         Effect effect = new Effect();
         TransactionId id = chain.retries().atMostOnce(effect, () -> effect.send(() -> send(method, parameters)));
@@ -91,10 +91,10 @@ final class SigningByNode implements Signing {
                 boolean isInDoubt = effect.isPossible();
                 List<LogAnswers.Appended> outcomes = effect.send(() -> ifIndex.isEmpty()
                         ? batches.appendFirst(entries)
-                        : List.of(appendAt(log, entries.get(0), ifIndex, conditions)));
+                        : List.of(appendAt(log, entries.getFirst(), ifIndex, conditions)));
                 proof.require(entries, ifIndex, outcomes);
                 if (isInDoubt
-                        && outcomes.get(0)
+                        && outcomes.getFirst()
                                 .nextIndex()
                                 .filter(next -> next < ifIndex.orElse(0L))
                                 .isPresent()) {

@@ -88,7 +88,7 @@ final class EvidenceForger implements Adversary {
                                 proposal.vote(),
                                 header,
                                 path(block),
-                                block.transactions().get(0)))
+                                block.transactions().getFirst()))
                         : Optional.empty();
         };
     }

@@ -71,7 +71,7 @@ final class Forgery {
         if (path.isEmpty()) {
             return replacement(whole, change);
         }
-        String name = path.get(0);
+        String name = path.getFirst();
         List<String> rest = path.subList(1, path.size());
         if (whole instanceof Block block) {
             return name.equals("header")
@@ -198,28 +198,30 @@ final class Forgery {
     private Object replacement(Object old, Change change) {
         Value value = change.value();
         return switch (old) {
-case Long number -> number(number, value);
-case Integer number -> (int) number(number, value);
-case Boolean flag -> !flag;
-case VoteKind _ -> VoteKind.valueOf(value.name());
-case Hash hash -> {
-            // Each copy of a message becomes another.
-            yield Sha256.hash(hash.toBytes(), self.randomSignature().toBytes());
-        }
-case PublicKey key -> PublicKey.of(Arrays.copyOf(Sha256.hash(key.toBytes()).toBytes(), key.length()));
-case BlockId id -> blockId(id, value);
-case Signature _ -> self.randomSignature();
-case Evidence evidence -> framing(evidence);
-case Signers signers -> {
-            BitSet bits = new BitSet();
-            bits.set(0, signers.setSize(), value == Value.ALL);
-            yield Signers.of(signers.setSize(), bits);
-        }
-case Bytes _ -> Bytes.of(value == Value.ALL ? new byte[] {-1, -1, -1, -1} : new byte[0]);
-case byte[] bytes -> Arrays.copyOf(bytes, value == Value.HALVED ? bytes.length / 2 : 2 * bytes.length);
-case List<?> elements -> list(new ArrayList<Object>(elements), value, other -> otherElements(elements, change));
-default -> optional((Optional<?>) old, value);
-};
+            case Long number -> number(number, value);
+            case Integer number -> (int) number(number, value);
+            case Boolean flag -> !flag;
+            case VoteKind _ -> VoteKind.valueOf(value.name());
+            case Hash hash -> {
+                // Each copy of a message becomes another.
+                yield Sha256.hash(hash.toBytes(), self.randomSignature().toBytes());
+            }
+            case PublicKey key ->
+                PublicKey.of(Arrays.copyOf(Sha256.hash(key.toBytes()).toBytes(), key.length()));
+            case BlockId id -> blockId(id, value);
+            case Signature _ -> self.randomSignature();
+            case Evidence evidence -> framing(evidence);
+            case Signers signers -> {
+                BitSet bits = new BitSet();
+                bits.set(0, signers.setSize(), value == Value.ALL);
+                yield Signers.of(signers.setSize(), bits);
+            }
+            case Bytes _ -> Bytes.of(value == Value.ALL ? new byte[] {-1, -1, -1, -1} : new byte[0]);
+            case byte[] bytes -> Arrays.copyOf(bytes, value == Value.HALVED ? bytes.length / 2 : 2 * bytes.length);
+            case List<?> elements ->
+                list(new ArrayList<Object>(elements), value, other -> otherElements(elements, change));
+            default -> optional((Optional<?>) old, value);
+        };
     }
 
     private long number(long old, Value value) {
@@ -265,7 +267,7 @@ default -> optional((Optional<?>) old, value);
         }
         List<Object> elements = new ArrayList<>(old);
         if (!elements.isEmpty()) {
-            elements.set(0, replacement(elements.get(0), change));
+            elements.set(0, replacement(elements.getFirst(), change));
         }
         return elements;
     }

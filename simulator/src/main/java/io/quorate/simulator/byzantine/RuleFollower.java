@@ -111,7 +111,7 @@ final class RuleFollower implements Adversary {
                 case REPEAT -> send(rule, to, move.once(current, () -> withinRate(rule, () -> Optional.of(current))));
                 case CHANGE ->
                     message = move.once(current, () -> List.of(replace(rule, current)))
-                            .get(0);
+                            .getFirst();
                 case SEND -> send(rule, to, move.once(current, () -> make(rule, Optional.of(current))));
                 case RECONNECT -> self.reconnect(to);
                 case ABSTAIN -> {}
@@ -318,7 +318,7 @@ final class RuleFollower implements Adversary {
             changed = forgery.apply(changed, change).orElse(changed);
         }
         try {
-            var unused = WireCodec.decode(WireCodec.encode(changed));
+            var _ = WireCodec.decode(WireCodec.encode(changed));
             return changed;
         } catch (IllegalArgumentException | IllegalStateException e) {
             return message;

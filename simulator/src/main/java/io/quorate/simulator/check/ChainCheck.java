@@ -90,7 +90,7 @@ final class ChainCheck {
     /** The next block of the chain is final. */
     void extend(Block block, List<TransactionResult> results, boolean agreementLost) {
         if (!chain.isEmpty()) {
-            Block parent = chain.get(chain.size() - 1).block();
+            Block parent = chain.getLast().block();
             if (!block.header().parent().equals(parent.id())
                     || parent.header().time().isAfter(block.header().time())) {
                 if (agreementLost) {

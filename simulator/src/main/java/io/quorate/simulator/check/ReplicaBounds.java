@@ -70,7 +70,7 @@ record ReplicaBounds(int node) {
         for (Evidence evidence : pooled) {
             if (evidence.misbehaviour() == Misbehaviour.INVALID_PROPOSAL) {
                 Author author =
-                        new Author(evidence.round().epoch(), evidence.accused().get(0));
+                        new Author(evidence.round().epoch(), evidence.accused().getFirst());
                 if (invalid.merge(author, 1, Integer::sum) > 1) {
                     throw exceeded("the pool holds more than one invalid proposal of validator "
                             + author.validator() + " in epoch "

@@ -73,7 +73,7 @@ public final class StorageBudgetCheck {
             ReadableState state, Transaction transaction, TransactionResult result, Predicate<byte[]> prepaid) {
         boolean succeeded = result instanceof TransactionResult.Ok;
         if (transaction.operations().size() == 1) {
-            byte[] operation = transaction.operations().get(0);
+            byte[] operation = transaction.operations().getFirst();
             Optional<OwnerRequest> request = Governance.ownerRequest(operation);
             if (request.isPresent()) {
                 return request.filter(signed ->

@@ -40,32 +40,36 @@ public final class VerificationCheck {
             return;
         }
         switch (input.content()) {
-case Input.Content.NewTransactions batch -> require(
-                    batch.transactions().stream()
-                            .noneMatch(transaction ->
-                                    earliest.isAfter(transaction.value().expiry())),
-                    "an expired transaction");
-case Input.Content.NewProposal _ when input.message() instanceof Message.ProposalMessage message
-                && !message.proposal().block().transactions().isEmpty() -> {
-            Round round = message.proposal().round();
-            ValidatorIndex proposer = message.proposal().vote().validator();
-            String slot = "validator " + proposer + " in round " + round;
-            boolean proven = message.entry()
-                    .filter(entry -> entry.view().next().equals(round.view()))
-                    .isPresent();
-            // The replica may have left the round behind while the proposal waited.
-            boolean past = replica.round().isAfter(round);
-            require(replica.leader(round).map(proposer::equals).orElse(proven || past), "a body of " + slot);
-            require(bodies.merge(slot, 1, Integer::sum) <= BODIES_PER_ROUND, "too many bodies of " + slot);
+            case Input.Content.NewTransactions batch ->
+                require(
+                        batch.transactions().stream()
+                                .noneMatch(transaction ->
+                                        earliest.isAfter(transaction.value().expiry())),
+                        "an expired transaction");
+            case Input.Content.NewProposal _
+            when input.message() instanceof Message.ProposalMessage message
+                    && !message.proposal().block().transactions().isEmpty() -> {
+                Round round = message.proposal().round();
+                ValidatorIndex proposer = message.proposal().vote().validator();
+                String slot = "validator " + proposer + " in round " + round;
+                boolean proven = message.entry()
+                        .filter(entry -> entry.view().next().equals(round.view()))
+                        .isPresent();
+                // The replica may have left the round behind while the proposal waited.
+                boolean past = replica.round().isAfter(round);
+                require(replica.leader(round).map(proposer::equals).orElse(proven || past), "a body of " + slot);
+                require(bodies.merge(slot, 1, Integer::sum) <= BODIES_PER_ROUND, "too many bodies of " + slot);
+            }
+            case Input.Content.NewBlock _
+            when input.message() instanceof Message.BlockResponse response ->
+                require(
+                        !response.block()
+                                .header()
+                                .epoch()
+                                .isAfter(replica.epochSets().latest()),
+                        "a block of an epoch whose limits it does not know");
+            default -> {}
         }
-case Input.Content.NewBlock _ when input.message() instanceof Message.BlockResponse response -> require(
-                    !response.block()
-                            .header()
-                            .epoch()
-                            .isAfter(replica.epochSets().latest()),
-                    "a block of an epoch whose limits it does not know");
-default -> {}
-}
     }
 
     private void require(boolean holds, String verified) {

@@ -51,12 +51,14 @@ final class AnswerCheck {
             return;
         }
         switch (message) {
-case Message.BlockRequest request -> requested(from.number(), request.block());
-case Message.BlockResponse response when response.byId() -> answered(from.number(), response.block());
-case Message.VoteMessage vote when vote.vote().subject().kind() == VoteKind.NOTARIZE
-                && from.keys().isOwn(vote.vote()) -> end(toSend, from.number(), vote.vote().subject().block());
-default -> {}
-}
+            case Message.BlockRequest request -> requested(from.number(), request.block());
+            case Message.BlockResponse response when response.byId() -> answered(from.number(), response.block());
+            case Message.VoteMessage vote
+            when vote.vote().subject().kind() == VoteKind.NOTARIZE
+                    && from.keys().isOwn(vote.vote()) ->
+                end(toSend, from.number(), vote.vote().subject().block());
+            default -> {}
+        }
     }
 
     private void requested(int peer, BlockId block) {

@@ -52,18 +52,19 @@ final class CheckedSteps {
                 running,
                 replicaInputs -> inbox.drainTo(input -> {
                     switch (input) {
-case Input.Received received -> {
-                        if (node.isFromTwin(received.message())) {
-                            return;
+                        case Input.Received received -> {
+                            if (node.isFromTwin(received.message())) {
+                                return;
+                            }
+                            node.answers()
+                                    .handled(world.machine(received.from()).number(), received.message());
+                            expectedVotes.addAll(expectedEvidence.expectedVotes(
+                                    world.machine(received.from()), received.message(), running));
                         }
-                        node.answers().handled(world.machine(received.from()).number(), received.message());
-                        expectedVotes.addAll(expectedEvidence.expectedVotes(
-                                world.machine(received.from()), received.message(), running));
+                        case Input.Fired fired -> timers.add(fired.timer());
+                        case Input.Connected connected -> newPeers.add(connected.peer());
+                        default -> {}
                     }
-case Input.Fired fired -> timers.add(fired.timer());
-case Input.Connected connected -> newPeers.add(connected.peer());
-default -> {}
-}
                     replicaInputs.accept(input);
                 }));
         // A node that stopped during the step has forgotten the votes.

@@ -92,7 +92,7 @@ final class DeferredState implements StateRecovery.Memory {
         recentTree = TreeNode.UNCHANGED;
         writer = Optional.empty();
         String recovery = "node " + node + " recovers its state at height " + store.height();
-        var unused = StateRecovery.replayLog(stateDisk, store.height(), this);
+        var _ = StateRecovery.replayLog(stateDisk, store.height(), this);
         StateRecovery.updateTree(this);
         if (!root().equals(store.state().root())) {
             throw new Violation(Invariant.EQUAL_STATES, recovery + " with a wrong root");

@@ -41,103 +41,131 @@ final class FaultInjector {
 
     private void begin(Fault fault) {
         switch (fault) {
-case Fault.Partition partition -> begin(partition);
-case Fault.MovingPartition moving -> moving.phases().forEach(phase -> at(phase.fromMillis(), () -> begin(phase)));
-case Fault.RollingRestart rolling -> restart(rolling);
-case Fault.OneWay oneWay -> {
-            each(oneWay.from(), oneWay.to(), world.network()::cut);
-            at(oneWay.untilMillis(), () -> each(oneWay.from(), oneWay.to(), world.network()::restore));
-        }
-case Fault.Flapping flapping -> flap(flapping);
-case Fault.BehindSentry behind -> {
-            world.topology().restrictTo(behind.node(), behind.relay());
-            at(behind.untilMillis(), () -> world.topology().endRestriction(behind.node()));
-        }
-case Fault.SlowPeer slow -> {
-            each(slow.node(), node -> world.network().addDelay(node.number(), slow.moreMillis() * 1_000));
-            at(
-                    slow.untilMillis(),
-                    () -> each(slow.node(), node -> world.network().addDelay(node.number(), 0)));
-        }
-case Fault.BandwidthLimit narrow -> {
-            each(narrow.node(), node -> {
-                world.network().limitBandwidth(node.number(), narrow.bytesPerSecond());
-                node.answers().excuseAll();
-            });
-            at(
-                    narrow.untilMillis(),
-                    () -> each(narrow.node(), node -> world.network().limitBandwidth(node.number(), 0)));
-        }
-case Fault.Crash crash -> each(crash.node(), node -> node.killSoon(crash));
-case Fault.PowerCut cut -> {
-            for (SimulatedNode node : world.machines()) {
-                Duration down = Duration.ofMillis(cut.downMillis()).plusMillis(random.below(SLOW_START.toMillis()));
-                node.kill(true, down, "loses power, as all do");
+            case Fault.Partition partition -> begin(partition);
+            case Fault.MovingPartition moving ->
+                moving.phases().forEach(phase -> at(phase.fromMillis(), () -> begin(phase)));
+            case Fault.RollingRestart rolling -> restart(rolling);
+            case Fault.OneWay oneWay -> {
+                each(oneWay.from(), oneWay.to(), world.network()::cut);
+                at(oneWay.untilMillis(), () -> each(oneWay.from(), oneWay.to(), world.network()::restore));
             }
-        }
-case Fault.ClockJump jump -> each(jump.node(), node -> node.clock().jump(jump.byMillis()));
-case Fault.ClockDrift drift -> each(
-                    drift.node(),
-                    node -> node.clock().drift(drift.perMillion(), world.queue().now()));
-case Fault.SlowDisk slow -> {
-            each(slow.node(), node -> node.steps().setSyncTime(slow.syncMillis() * 1_000));
-            at(slow.untilMillis(), () -> each(slow.node(), node -> node.steps().setSyncTime(0)));
-        }
-case Fault.StalledDisk stalled -> each(stalled.node(), node -> node.stallDisk(stalled.untilMillis() * 1_000));
-case Fault.DamagedHistory damaged -> each(damaged.node(), node -> node.history().damage(damaged.every()));
-case Fault.DiskFull full -> each(full.node(), node -> node.fillDisk(Duration.ofMillis(full.downMillis())));
-case Fault.BitRot rot -> each(rot.node(), node -> node.diskChanges().corruptJournal());
-case Fault.Checkpoints checkpoints -> world.machines().forEach(node -> node.deferredState().checkpointEvery(checkpoints.blocks()));
-case Fault.CorruptCheckpoint rot -> each(rot.node(), node -> node.diskChanges().corruptCheckpoint(Duration.ofMillis(rot.downMillis())));
-case Fault.SnapshotJoin join -> each(join.node(), node -> node.sync().ifPresent(sync -> sync.rejoin(Duration.ofMillis(join.downMillis()))));
-case Fault.SyncCrash crash -> each(crash.node(), node -> node.sync().ifPresent(sync -> sync.plan(crash)));
-case Fault.SnapshotServerFault faulty -> each(
-                    faulty.node(),
-                    node -> node.sync().ifPresent(sync -> sync.server().behave(faulty.behavior())));
-case Fault.DiskLost lost -> {
-            Duration down = Duration.ofMillis(lost.downMillis());
-            each(lost.node(), node -> node.diskChanges().replaceDisk(down, "loses its disk", DiskCopy.EMPTY));
-        }
-case Fault.StaleCopy stale -> {
-            Duration down = Duration.ofMillis(stale.downMillis());
-            each(stale.node(), node -> {
-                DiskCopy copy = node.diskChanges().copyDisk();
+            case Fault.Flapping flapping -> flap(flapping);
+            case Fault.BehindSentry behind -> {
+                world.topology().restrictTo(behind.node(), behind.relay());
+                at(behind.untilMillis(), () -> world.topology().endRestriction(behind.node()));
+            }
+            case Fault.SlowPeer slow -> {
+                each(slow.node(), node -> world.network().addDelay(node.number(), slow.moreMillis() * 1_000));
                 at(
-                        stale.atMillis(),
-                        () -> node.diskChanges().replaceDisk(down, "is stopped for an old copy of its disk", copy));
-            });
+                        slow.untilMillis(),
+                        () -> each(slow.node(), node -> world.network().addDelay(node.number(), 0)));
+            }
+            case Fault.BandwidthLimit narrow -> {
+                each(narrow.node(), node -> {
+                    world.network().limitBandwidth(node.number(), narrow.bytesPerSecond());
+                    node.answers().excuseAll();
+                });
+                at(
+                        narrow.untilMillis(),
+                        () -> each(narrow.node(), node -> world.network().limitBandwidth(node.number(), 0)));
+            }
+            case Fault.Crash crash -> each(crash.node(), node -> node.killSoon(crash));
+            case Fault.PowerCut cut -> {
+                for (SimulatedNode node : world.machines()) {
+                    Duration down = Duration.ofMillis(cut.downMillis()).plusMillis(random.below(SLOW_START.toMillis()));
+                    node.kill(true, down, "loses power, as all do");
+                }
+            }
+            case Fault.ClockJump jump -> each(jump.node(), node -> node.clock().jump(jump.byMillis()));
+            case Fault.ClockDrift drift ->
+                each(
+                        drift.node(),
+                        node -> node.clock()
+                                .drift(drift.perMillion(), world.queue().now()));
+            case Fault.SlowDisk slow -> {
+                each(slow.node(), node -> node.steps().setSyncTime(slow.syncMillis() * 1_000));
+                at(
+                        slow.untilMillis(),
+                        () -> each(slow.node(), node -> node.steps().setSyncTime(0)));
+            }
+            case Fault.StalledDisk stalled ->
+                each(stalled.node(), node -> node.stallDisk(stalled.untilMillis() * 1_000));
+            case Fault.DamagedHistory damaged ->
+                each(damaged.node(), node -> node.history().damage(damaged.every()));
+            case Fault.DiskFull full -> each(full.node(), node -> node.fillDisk(Duration.ofMillis(full.downMillis())));
+            case Fault.BitRot rot -> each(rot.node(), node -> node.diskChanges().corruptJournal());
+            case Fault.Checkpoints checkpoints ->
+                world.machines().forEach(node -> node.deferredState().checkpointEvery(checkpoints.blocks()));
+            case Fault.CorruptCheckpoint rot ->
+                each(rot.node(), node -> node.diskChanges().corruptCheckpoint(Duration.ofMillis(rot.downMillis())));
+            case Fault.SnapshotJoin join ->
+                each(
+                        join.node(),
+                        node -> node.sync().ifPresent(sync -> sync.rejoin(Duration.ofMillis(join.downMillis()))));
+            case Fault.SyncCrash crash -> each(crash.node(), node -> node.sync().ifPresent(sync -> sync.plan(crash)));
+            case Fault.SnapshotServerFault faulty ->
+                each(
+                        faulty.node(),
+                        node -> node.sync().ifPresent(sync -> sync.server().behave(faulty.behavior())));
+            case Fault.DiskLost lost -> {
+                Duration down = Duration.ofMillis(lost.downMillis());
+                each(lost.node(), node -> node.diskChanges().replaceDisk(down, "loses its disk", DiskCopy.EMPTY));
+            }
+            case Fault.StaleCopy stale -> {
+                Duration down = Duration.ofMillis(stale.downMillis());
+                each(stale.node(), node -> {
+                    DiskCopy copy = node.diskChanges().copyDisk();
+                    at(
+                            stale.atMillis(),
+                            () -> node.diskChanges().replaceDisk(down, "is stopped for an old copy of its disk", copy));
+                });
+            }
+            case Fault.Moved moved ->
+                each(moved.node(), node -> node.diskChanges().move(Duration.ofMillis(moved.downMillis())));
+            case Fault.LateLink late -> {
+                world.topology().restrictTo(late.node(), late.node());
+                at(late.untilMillis(), () -> world.topology().endRestriction(late.node()));
+            }
+            case Fault.OfSigner ofSigner ->
+                disturb(world.signer(ofSigner.node()).orElseThrow(), ofSigner);
+            case Fault.Burst burst -> world.clients().burst(burst.node(), burst.transactions());
+            case Fault.OfApplication ofApplication -> world.clients().begin(ofApplication);
+            case Fault.Leave leave -> world.agenda().leave(leave.node(), leave.atMillis() + leave.awayMillis());
+            case Fault.Rotation rotation -> world.operators().rotate(rotation.node());
+            case Fault.Governance governance -> world.agenda().add(governance.motion());
+            // These describe the whole run, and are read when it is set up.
+            case Fault.Graph _,
+                    Fault.StandIns _,
+                    Fault.Move _,
+                    Fault.OnlyTimely _,
+                    Fault.SlowStep _,
+                    Fault.Restarts _,
+                    Fault.LongSignatures _,
+                    Fault.Uplinks _,
+                    Fault.Processors _,
+                    Fault.Pruning _ -> {}
         }
-case Fault.Moved moved -> each(moved.node(), node -> node.diskChanges().move(Duration.ofMillis(moved.downMillis())));
-case Fault.LateLink late -> {
-            world.topology().restrictTo(late.node(), late.node());
-            at(late.untilMillis(), () -> world.topology().endRestriction(late.node()));
-        }
-case Fault.OfSigner ofSigner -> disturb(world.signer(ofSigner.node()).orElseThrow(), ofSigner);
-case Fault.Burst burst -> world.clients().burst(burst.node(), burst.transactions());
-case Fault.OfApplication ofApplication -> world.clients().begin(ofApplication);
-case Fault.Leave leave -> world.agenda().leave(leave.node(), leave.atMillis() + leave.awayMillis());
-case Fault.Rotation rotation -> world.operators().rotate(rotation.node());
-case Fault.Governance governance -> world.agenda().add(governance.motion());
-// These describe the whole run, and are read when it is set up.
-case Fault.Graph _, Fault.StandIns _, Fault.Move _, Fault.OnlyTimely _, Fault.SlowStep _, Fault.Restarts _, Fault.LongSignatures _, Fault.Uplinks _, Fault.Processors _, Fault.Pruning _ -> {}
-}
     }
 
     private void disturb(SimulatedSigner signer, Fault.OfSigner fault) {
         switch (fault) {
-case Fault.SlowSigner slow -> {
-            signer.slowDown(1_000 * slow.maxMillis());
-            at(slow.untilMillis(), () -> signer.slowDown(0));
-        }
-case Fault.SignerCrash crash -> signer.killSoon(crash);
-case Fault.SignerTakeovers takeovers -> {
-            for (long time = takeovers.fromMillis(); time < takeovers.untilMillis(); time += takeovers.periodMillis()) {
-                at(time, signer::disconnect);
+            case Fault.SlowSigner slow -> {
+                signer.slowDown(1_000 * slow.maxMillis());
+                at(slow.untilMillis(), () -> signer.slowDown(0));
             }
+            case Fault.SignerCrash crash -> signer.killSoon(crash);
+            case Fault.SignerTakeovers takeovers -> {
+                for (long time = takeovers.fromMillis();
+                        time < takeovers.untilMillis();
+                        time += takeovers.periodMillis()) {
+                    at(time, signer::disconnect);
+                }
+            }
+            case Fault.HostileNode hostile
+            when !world.scenario().isHonest(hostile.node()) ->
+                new SignerIntruder(world, world.machine(hostile.node()), signer).attack(hostile.floods());
+            case Fault.HostileNode _ -> {}
         }
-case Fault.HostileNode hostile when !world.scenario().isHonest(hostile.node()) -> new SignerIntruder(world, world.machine(hostile.node()), signer).attack(hostile.floods());
-case Fault.HostileNode _ -> {}
-}
     }
 
     private void restart(Fault.RollingRestart rolling) {

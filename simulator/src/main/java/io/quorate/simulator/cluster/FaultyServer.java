@@ -105,7 +105,7 @@ final class FaultyServer implements Network {
         }
         List<StateEntry> entries = new ArrayList<>(part.entries());
         if (kind == ServerBehavior.OMIT_ENTRY && part.last()) {
-            entries.remove(entries.size() - 1);
+            entries.removeLast();
         } else if (kind == ServerBehavior.CORRUPT_ENTRY) {
             int index = random.below(entries.size());
             entries.set(
@@ -123,10 +123,10 @@ final class FaultyServer implements Network {
         if (kind == ServerBehavior.OMIT_EPOCH_START && path.size() > 1) {
             path.remove(path.size() - 2);
         } else if (kind == ServerBehavior.FORGE_OFFER) {
-            Step last = path.remove(path.size() - 1);
+            Step last = path.removeLast();
             Certificate valid = last.certificate();
             List<Signature> signatures = new ArrayList<>(valid.signatures());
-            signatures.set(0, Signature.of(new byte[signatures.get(0).length()]));
+            signatures.set(0, Signature.of(new byte[signatures.getFirst().length()]));
             path.add(
                     new Step(last.header(), new Certificate(valid.subject(), valid.signers(), signatures), last.set()));
         }

@@ -84,6 +84,6 @@ final class HostileHeuristics implements HeuristicFilter {
                 .filter(node::isConnected)
                 .min(Comparator.comparing(SimulatedNode::isHonest)
                         .thenComparing(peer -> peer.store().height()))
-                .map(worst -> node.routes().to(worst).get(0));
+                .map(worst -> node.routes().to(worst).getFirst());
     }
 }

@@ -48,7 +48,7 @@ final class LinkFlood {
                 / TICKS_PER_SECOND;
         BlockTime expiry = new BlockTime(world.clients().nowMillis() + LIFETIME_MILLIS);
         for (; unsentBytes > 0; unsentBytes -= AdversaryContext.LONG_TRANSACTION_BYTES) {
-            send(routes.get(0), new Message.TransactionsMessage(List.of(self.longTransaction(expiry))));
+            send(routes.getFirst(), new Message.TransactionsMessage(List.of(self.longTransaction(expiry))));
         }
         Height recent = new Height(Math.max(1, node.store().height().number() - 8));
         send(self.random().pick(routes), new Message.RangeRequest(recent, 8));

@@ -102,7 +102,8 @@ record MotionSteps(World world, Owners owners, Trespassers trespassers) {
     private Step pass(List<Action> actions) {
         Proposal proposal = owners.propose(actions);
         return new Step(
-                "the execution of " + actions.get(0).getKindCase(), chain -> owners.approve(chain.state(), proposal));
+                "the execution of " + actions.getFirst().getKindCase(),
+                chain -> owners.approve(chain.state(), proposal));
     }
 
     /** One proposal admits members that run no node. */

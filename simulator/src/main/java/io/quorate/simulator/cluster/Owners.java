@@ -131,7 +131,7 @@ final class Owners {
         long now = world.clients().nowMillis();
         Sent last = sent.get(node);
         if (last == null
-                || !Arrays.equals(last.transaction().operations().get(0), operation.encode())
+                || !Arrays.equals(last.transaction().operations().getFirst(), operation.encode())
                 || now - last.atMillis() > REUSE.toMillis()
                 || world.checker().isFinal(last.transaction().id())) {
             last = new Sent(

@@ -35,7 +35,7 @@ record SignerIntruder(World world, SimulatedNode node, SimulatedSigner signer) {
                             VoteSubject.finalize(after(now, 3), View.ZERO, ONE)))
                     .forEach(this::publish);
             if (floods) {
-                var unused = ask(IntStream.range(0, 2 * SignerReply.MAX_VOTES)
+                var _ = ask(IntStream.range(0, 2 * SignerReply.MAX_VOTES)
                         .mapToObj(i -> VoteSubject.nullify(after(now, 1_000 + i)))
                         .toList());
             }
@@ -56,7 +56,7 @@ record SignerIntruder(World world, SimulatedNode node, SimulatedSigner signer) {
     private Map<VoteSubject, Signature> ask(List<VoteSubject> subjects) {
         signer.disconnect();
         SigningService.Client client = signer.connect(node.id());
-        var unused = signer.call(client, new SignerCall.Open(world.genesis().chain(), NodeStanding.FINALIZING));
+        var _ = signer.call(client, new SignerCall.Open(world.genesis().chain(), NodeStanding.FINALIZING));
         Map<VoteSubject, Signature> signatures = new TreeMap<>();
         for (VoteSubject subject : subjects) {
             signer.call(client, new SigningRequest.OfVote(node.keys().key(), subject, Optional.empty()))

@@ -654,7 +654,7 @@ final class SimulatedNode implements CheckedNode {
         if (message instanceof Message.StatusMessage) {
             open.forEach(route -> receive(from, route, message));
         } else {
-            receive(from, open.get(0), message);
+            receive(from, open.getFirst(), message);
         }
     }
 

@@ -33,7 +33,7 @@ final class Standings {
     }
 
     private BlockStore chain() {
-        return world.honest().get(0).store();
+        return world.honest().getFirst().store();
     }
 
     int epochsBegun() {

@@ -141,7 +141,7 @@ final class StoreClient {
     private static Response response(TransactionResult executed) {
         if (executed instanceof TransactionResult.Ok ok) {
             KvProto.Result result = Result.decode(
-                    KvProto.Result.getDefaultInstance(), ok.results().get(0));
+                    KvProto.Result.getDefaultInstance(), ok.results().getFirst());
             return result.hasCreated() ? Response.CREATED : Response.DONE;
         }
         String code = ((TransactionResult.Failed) executed).code();

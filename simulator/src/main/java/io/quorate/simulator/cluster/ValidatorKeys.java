@@ -58,7 +58,7 @@ final class ValidatorKeys {
         List<Genesis.Member> members = new ArrayList<>();
         for (int i = 0; i < scenario.nodes(); i++) {
             Keys keys = new Keys(
-                    signatures.recording(NamedKeys.signer(votes.members().get(0), "validator " + i)),
+                    signatures.recording(NamedKeys.signer(votes.members().getFirst(), "validator " + i)),
                     signatures.recording(NamedKeys.signer(successor, "validator " + i + " later")),
                     NamedKeys.signer(accounts, "account " + i));
             validators.add(keys);

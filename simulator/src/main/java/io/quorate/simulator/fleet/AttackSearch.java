@@ -170,7 +170,7 @@ public final class AttackSearch {
             least = prefer(least.plan().withRules(fewer), least);
         }
         for (PlanSetting setting : found.plan().settings().keySet()) {
-            least = prefer(least.plan().with(setting, setting.samples().get(0)), least);
+            least = prefer(least.plan().with(setting, setting.samples().getFirst()), least);
         }
         return prefer(new Plan(least.plan().settings(), List.of(), least.plan().rules()), least);
     }

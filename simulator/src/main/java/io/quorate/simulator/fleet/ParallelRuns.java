@@ -20,7 +20,7 @@ final class ParallelRuns {
         try {
             CompletionService<Boolean> workers = new ExecutorCompletionService<>(pool);
             for (int i = 0; i < jobs; i++) {
-                var unused = workers.submit(() -> {
+                var _ = workers.submit(() -> {
                     while (!pool.isShutdown() && keepRunning.getAsBoolean()) {
                         task.run();
                     }
@@ -28,7 +28,7 @@ final class ParallelRuns {
                 });
             }
             for (int i = 0; i < jobs; i++) {
-                var unused = workers.take().get();
+                var _ = workers.take().get();
             }
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause

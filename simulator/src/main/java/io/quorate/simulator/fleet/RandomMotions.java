@@ -81,6 +81,6 @@ final class RandomMotions {
 
     /** A founder that stays honest and in the set, and keeps its disk. The budget always leaves one. */
     private int untouched() {
-        return budget.untouched(random).get(0);
+        return budget.untouched(random).getFirst();
     }
 }

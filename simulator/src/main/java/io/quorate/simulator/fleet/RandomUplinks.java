@@ -27,7 +27,7 @@ final class RandomUplinks {
                 .toList()));
         List<ByzantineValidator> faulty = new ArrayList<>(base.faulty());
         if (!faulty.isEmpty() && random.happens(1.0 / 6)) {
-            ByzantineValidator first = faulty.get(0);
+            ByzantineValidator first = faulty.getFirst();
             faulty.set(
                     0,
                     new ByzantineValidator(

@@ -42,7 +42,7 @@ public record Plan(Map<PlanSetting, Long> settings, List<BehaviorKind> behaviors
     public Plan {
         Map<PlanSetting, Long> sorted = new EnumMap<>(PlanSetting.class);
         sorted.putAll(settings);
-        sorted.entrySet().removeIf(entry -> entry.getKey().samples().get(0).equals(entry.getValue()));
+        sorted.entrySet().removeIf(entry -> entry.getKey().samples().getFirst().equals(entry.getValue()));
         settings = Collections.unmodifiableMap(sorted);
         behaviors = List.copyOf(behaviors);
         rules = List.copyOf(rules);
@@ -92,7 +92,7 @@ public record Plan(Map<PlanSetting, Long> settings, List<BehaviorKind> behaviors
     }
 
     public long get(PlanSetting setting) {
-        return settings.getOrDefault(setting, setting.samples().get(0));
+        return settings.getOrDefault(setting, setting.samples().getFirst());
     }
 
     /** Returns this plan with another setting. A slow step replaces any other. */

@@ -101,7 +101,7 @@ public record Rule(
         if (action == Action.ABSTAIN) {
             words.expect("from");
         }
-        MessageTopic topic = action == Action.RECONNECT ? MessageTopic.ALL.get(0) : MessageTopic.read(words);
+        MessageTopic topic = action == Action.RECONNECT ? MessageTopic.ALL.getFirst() : MessageTopic.read(words);
         if (action == Action.ABSTAIN && !topic.kind().equals(Optional.of(MessageKind.VOTE))) {
             throw new ScenarioException("a validator can abstain only from a vote, notarize, nullify or finalize");
         }
@@ -158,7 +158,7 @@ public record Rule(
     private static Trigger readTrigger(Words words) {
         words.expect("on");
         Event event = words.oneOf(Event.values());
-        return new Trigger(event, event.hasMessage() ? MessageTopic.read(words) : MessageTopic.ALL.get(0));
+        return new Trigger(event, event.hasMessage() ? MessageTopic.read(words) : MessageTopic.ALL.getFirst());
     }
 
     /** Returns the rule as a sentence about the attacker. */

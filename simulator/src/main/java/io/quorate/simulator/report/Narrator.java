@@ -354,7 +354,7 @@ public final class Narrator implements RunObserver {
         if (notes.proposed.isEmpty() || !decided.isAfter(notes.round)) {
             return new Result.Open();
         }
-        BlockId block = notes.proposed.get(0);
+        BlockId block = notes.proposed.getFirst();
         TreeSet<Integer> yes = new TreeSet<>();
         notes.votes.forEach((voter, subjects) -> {
             if (subjects.stream().anyMatch(subject -> subject.block().equals(block))) {

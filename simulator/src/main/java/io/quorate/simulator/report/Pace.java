@@ -45,7 +45,7 @@ public final class Pace implements RunObserver {
                     "Of %d timed writes, the median took %d ms, and the slowest %d ms.",
                     sorted.size(),
                     sorted.get(sorted.size() / 2) / 1_000,
-                    sorted.get(sorted.size() - 1) / 1_000));
+                    sorted.getLast() / 1_000));
         }
         double seconds = (lastMicros - firstMicros) / 1e6;
         if (seconds > 0) {

@@ -31,7 +31,7 @@ public record RoundSummary(
     public record Ballot(int node, boolean leader, boolean faulty, int yes, boolean skip, int proposed) {
         /** Describes the votes. */
         public String describe(List<String> proposals) {
-            String value = proposals.isEmpty() ? "a block" : proposals.get(0);
+            String value = proposals.isEmpty() ? "a block" : proposals.getFirst();
             String text;
             if (leader && proposed > 1) {
                 text = "proposed two different blocks for " + value;

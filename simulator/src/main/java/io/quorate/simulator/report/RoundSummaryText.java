@@ -196,7 +196,7 @@ public final class RoundSummaryText {
     private static String forensics(Forensics.Report report) {
         String fork = report.forks().isEmpty()
                 ? "The honest nodes did not fork"
-                : "Honest nodes forked at height " + report.forks().get(0).height();
+                : "Honest nodes forked at height " + report.forks().getFirst().height();
         return fork + "; the evidence on their disks implicates "
                 + (report.implicatesOneThird() ? "a third of the power or more" : "less than a third of the power");
     }

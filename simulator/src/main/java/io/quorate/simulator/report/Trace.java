@@ -32,30 +32,42 @@ public class Trace implements RunObserver {
     /** A short description of a message. */
     public static String describe(Message message) {
         return switch (message) {
-case Message.ProposalMessage proposalMessage -> "proposal " + proposalMessage.proposal().vote().subject() + " by "
-                    + proposalMessage.proposal().vote().validator();
-case Message.CompactProposal compact -> "compact proposal " + compact.vote().subject() + " by "
-                    + compact.vote().validator();
-case Message.BlockTransactions part -> "delivers " + part.transactions().size() + " transactions of block "
-                    + part.block().shortHex();
-case Message.VoteMessage cast -> "vote " + cast.vote().subject() + " by " + cast.vote().validator();
-case Message.CertificateMessage certified -> "certificate " + certified.certificate().subject() + " of "
-                    + certified.certificate().signers();
-case Message.TransactionsMessage batch -> "forwards " + batch.transactions().size() + " transactions";
-case Message.StatusMessage reported -> "status " + reported.status().round() + " height "
-                    + reported.status().finalizedHeight();
-case Message.VoteRequest request -> "requests votes " + request.round();
-case Message.BlockRequest request -> (request.isPartial() ? "requests transactions of block " : "requests block ")
-                    + request.block().shortHex();
-case Message.RangeRequest request -> "requests " + request.count() + " blocks from " + request.from();
-case Message.EvidenceMessage evidenceMessage -> "accuses " + evidenceMessage.evidence().accused() + " in "
-                    + evidenceMessage.evidence().round();
-case Message.HistoryRequest request -> "requests its votes above " + request.query().above();
-case Message.HistoryResponse response -> "reports " + response.answer().votes().size() + " votes";
-case Message.SnapshotMessage snapshot -> (SnapshotContent.expectsReply(snapshot.content()) ? "snapshot request" : "snapshot reply") + " of "
-                    + snapshot.content().length + " bytes";
-case Message.BlockResponse response -> "delivers " + response.block();
-};
+            case Message.ProposalMessage proposalMessage ->
+                "proposal " + proposalMessage.proposal().vote().subject() + " by "
+                        + proposalMessage.proposal().vote().validator();
+            case Message.CompactProposal compact ->
+                "compact proposal " + compact.vote().subject() + " by "
+                        + compact.vote().validator();
+            case Message.BlockTransactions part ->
+                "delivers " + part.transactions().size() + " transactions of block "
+                        + part.block().shortHex();
+            case Message.VoteMessage cast ->
+                "vote " + cast.vote().subject() + " by " + cast.vote().validator();
+            case Message.CertificateMessage certified ->
+                "certificate " + certified.certificate().subject() + " of "
+                        + certified.certificate().signers();
+            case Message.TransactionsMessage batch ->
+                "forwards " + batch.transactions().size() + " transactions";
+            case Message.StatusMessage reported ->
+                "status " + reported.status().round() + " height "
+                        + reported.status().finalizedHeight();
+            case Message.VoteRequest request -> "requests votes " + request.round();
+            case Message.BlockRequest request ->
+                (request.isPartial() ? "requests transactions of block " : "requests block ")
+                        + request.block().shortHex();
+            case Message.RangeRequest request -> "requests " + request.count() + " blocks from " + request.from();
+            case Message.EvidenceMessage evidenceMessage ->
+                "accuses " + evidenceMessage.evidence().accused() + " in "
+                        + evidenceMessage.evidence().round();
+            case Message.HistoryRequest request ->
+                "requests its votes above " + request.query().above();
+            case Message.HistoryResponse response ->
+                "reports " + response.answer().votes().size() + " votes";
+            case Message.SnapshotMessage snapshot ->
+                (SnapshotContent.expectsReply(snapshot.content()) ? "snapshot request" : "snapshot reply") + " of "
+                        + snapshot.content().length + " bytes";
+            case Message.BlockResponse response -> "delivers " + response.block();
+        };
     }
 
     @Override

@@ -209,7 +209,7 @@ public record SimulateOptions(
             }
         }
         if (nodes > 1 && sides.stream().distinct().count() == 1) {
-            sides.set(random.below(nodes), 1 - sides.get(0));
+            sides.set(random.below(nodes), 1 - sides.getFirst());
         }
         return new Fault.Partition(from, until, sides, false);
     }

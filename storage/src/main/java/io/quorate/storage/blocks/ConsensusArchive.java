@@ -55,7 +55,7 @@ final class ConsensusArchive {
         List<Block> page = unfinalFrom(Records.key(Height.ZERO));
         while (!page.isEmpty()) {
             page.forEach(reader);
-            byte[] last = Records.key(page.get(page.size() - 1));
+            byte[] last = Records.key(page.getLast());
             page = unfinalFrom(Arrays.copyOf(last, last.length + 1));
         }
     }

@@ -314,7 +314,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     @Override
     public Optional<Receipt.Step> epochProof(Epoch epoch) {
         return values.read(Column.EPOCHS, Records.proofKey(epoch), StoredForms::steps)
-                .map(steps -> steps.get(0));
+                .map(steps -> steps.getFirst());
     }
 
     @Override

@@ -32,9 +32,11 @@ public record DiskDirectory(Path path, boolean readOnly) implements FileDirector
     @Override
     public Mapping map(String name) throws IOException {
         try (FileChannel file = FileChannel.open(path.resolve(name), StandardOpenOption.READ)) {
-            // A deleted file takes disk space while it is mapped, so the garbage collector must not decide when that ends.
+            // A deleted file takes disk space while it is mapped, so the garbage collector must not decide when that
+            // ends.
             Arena arena = Arena.ofShared();
-            MemorySegment bytes = file.map(FileChannel.MapMode.READ_ONLY, 0, Math.min(file.size(), Integer.MAX_VALUE - 8), arena);
+            MemorySegment bytes =
+                    file.map(FileChannel.MapMode.READ_ONLY, 0, Math.min(file.size(), Integer.MAX_VALUE - 8), arena);
             return new Mapping(bytes.asByteBuffer(), arena::close);
         }
     }

@@ -47,7 +47,7 @@ public final class MemoryDirectory implements FileDirectory {
         MemoryDirectory view = new MemoryDirectory(operation -> {
             throw new IOException("the directory is read-only");
         });
-        versions.get(0).forEach((name, file) -> view.names.put(name, file.afterPowerLoss(() -> false)));
+        versions.getFirst().forEach((name, file) -> view.names.put(name, file.afterPowerLoss(() -> false)));
         return view;
     }
 

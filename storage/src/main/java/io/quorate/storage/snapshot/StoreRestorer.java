@@ -182,7 +182,7 @@ public final class StoreRestorer implements StagingStore {
                         Records.key(head.height()),
                         StoredForms.encode(beginning.genesis().results()));
             } else {
-                put(changes, head.header(), origin.get(origin.size() - 1).certificate());
+                put(changes, head.header(), origin.getLast().certificate());
                 put(changes, head);
                 changes.put(Column.META, RocksBlockStore.ORIGIN, StoredForms.encodeSteps(origin));
             }

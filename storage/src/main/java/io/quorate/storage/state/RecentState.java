@@ -155,7 +155,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
 
         @Override
         public void put(StateKey key, Optional<byte[]> value) {
-            layers.get(0).put(key.toBytes(), value, height, -1);
+            layers.getFirst().put(key.toBytes(), value, height, -1);
         }
 
         @Override
@@ -167,12 +167,12 @@ public final class RecentState implements MerkleState, AutoCloseable {
 
         @Override
         public void graft(TreeNode delta) {
-            layers.get(0).tree().graft(delta);
+            layers.getFirst().tree().graft(delta);
         }
 
         @Override
         public Iterator<StateKey> changed() {
-            return layers.get(0).writtenKeys().map(StateKey::of).toList().iterator();
+            return layers.getFirst().writtenKeys().map(StateKey::of).toList().iterator();
         }
     }
 
@@ -209,7 +209,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
      */
     private Optional<byte[]> stored(List<StateLayer> seen, byte[] key) {
         Optional<byte[]> stored = database.get(Column.ofState(key), key);
-        seen.get(0).cacheRead(key, stored, cacheBytes(Thread.currentThread().equals(committer)));
+        seen.getFirst().cacheRead(key, stored, cacheBytes(Thread.currentThread().equals(committer)));
         return stored;
     }
 
@@ -229,7 +229,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
 
     private synchronized SharedView retainShared() {
         requireOpen();
-        SharedView view = shared.orElseGet(() -> new SharedView(view(), layers.get(0), cacheBytes(false), horizon));
+        SharedView view = shared.orElseGet(() -> new SharedView(view(), layers.getFirst(), cacheBytes(false), horizon));
         shared = Optional.of(view);
         view.retain();
         return view;
@@ -293,7 +293,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
     public void commit(Height block, Hash stateRoot, StateChanges changes, long logged) {
         committer = Thread.currentThread();
         Future<?> last = checkpoint;
-        long taken = Math.max(layers.get(0).bytes(), LOG_WEIGHT * log);
+        long taken = Math.max(layers.getFirst().bytes(), LOG_WEIGHT * log);
         // Backpressure: if the disk is slower than the chain, the chain waits. This bounds memory.
         if (last.isDone() || taken >= layerBytes / 2) {
             await(last);
@@ -307,7 +307,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
             root = stateRoot;
             log += logged;
             long read = Optional.ofNullable(viewed.lowerKey(height)).orElse(-1L);
-            StateLayer newest = layers.get(0);
+            StateLayer newest = layers.getFirst();
             newest.putAll(changes, height, read);
             newest.tree().graft(changes.tree());
         }
@@ -350,7 +350,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
             return false;
         }
         releaseShared(); // it would keep the layer in memory, and deleted entries on the disk
-        StateLayer full = layers.get(0);
+        StateLayer full = layers.getFirst();
         Height last = new Height(height);
         Hash lastRoot = root;
         boolean longLog = log >= MIN_FLUSHED_LOG_BYTES;
@@ -432,7 +432,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
             writer.shutdown();
         }
         try {
-            var unused = writer.awaitTermination(1, TimeUnit.MINUTES);
+            var _ = writer.awaitTermination(1, TimeUnit.MINUTES);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

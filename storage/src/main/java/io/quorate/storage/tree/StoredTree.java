@@ -18,9 +18,7 @@ public final class StoredTree extends NodeRecords {
     /** Takes over one reference to each of some consecutive files. */
     StoredTree(List<TreeFile> files) {
         this.files = List.copyOf(files);
-        this.footer = files.isEmpty()
-                ? TreeFile.Footer.NONE
-                : files.get(files.size() - 1).footer();
+        this.footer = files.isEmpty() ? TreeFile.Footer.NONE : files.getLast().footer();
     }
 
     /**

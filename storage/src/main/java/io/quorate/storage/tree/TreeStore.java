@@ -56,7 +56,7 @@ public final class TreeStore implements AutoCloseable {
             if (numbers.isEmpty()) {
                 return;
             }
-            files.add(TreeFile.open(directory, numbers.get(numbers.size() - 1)));
+            files.add(TreeFile.open(directory, numbers.getLast()));
             while (files.getFirst().footer().number() > files.getLast().footer().oldest()) {
                 TreeFile.Footer later = files.getFirst().footer();
                 files.addFirst(TreeFile.open(directory, later.number() - 1));

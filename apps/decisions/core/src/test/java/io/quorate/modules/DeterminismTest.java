@@ -1,21 +1,18 @@
 package io.quorate.modules;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.chain.RandomStaking;
+import io.quorate.crypto.hash.Sha256;
 import io.quorate.modules.RandomChain.Step;
 import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
 import io.quorate.modules.values.StoredValue;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
-import io.quorate.crypto.hash.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.Reader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +20,6 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -50,8 +46,7 @@ class DeterminismTest {
         String flags = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockExperimentalVMOptions -XX:hashCode=2"
                 + " -Duser.language=tr -Duser.country=TR -Dfile.encoding=ISO-8859-1 -Duser.timezone=Asia/Kathmandu";
 
-        assertThat(runJava(flags, SEEDS))
-                .isEqualTo(EXPECTED);
+        assertThat(runJava(flags, SEEDS)).isEqualTo(EXPECTED);
     }
 
     /** Signatures are slow in interpreted mode, so only one seed is used. */
@@ -65,7 +60,9 @@ class DeterminismTest {
     /** Another Java version may differ in its collections, text and arithmetic. Java 17 has given this digest. */
     @Test
     void thisJavaGivesThePinnedRoots() {
-        assertThat(Sha256.hash(String.join("\n", EXPECTED).getBytes(StandardCharsets.UTF_8)).toHex()).isEqualTo("c510495ebc8395d017cf96b2e65b416bc3cbdfab385f2e8f593ab560eaea14dc");
+        assertThat(Sha256.hash(String.join("\n", EXPECTED).getBytes(StandardCharsets.UTF_8))
+                        .toHex())
+                .isEqualTo("c510495ebc8395d017cf96b2e65b416bc3cbdfab385f2e8f593ab560eaea14dc");
     }
 
     @Test
@@ -83,8 +80,7 @@ class DeterminismTest {
         assertThat(ends).hasSize(2 * SEEDS.size());
     }
 
-    private static List<String> runJava(String flags, List<Long> seeds)
-            throws IOException, InterruptedException {
+    private static List<String> runJava(String flags, List<Long> seeds) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of(flags.split(" ", -1)));

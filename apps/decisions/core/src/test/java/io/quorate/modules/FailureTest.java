@@ -76,7 +76,7 @@ class FailureTest {
         Map<String, byte[]> byMessage = new TreeMap<>();
         mutated().filter(bytes -> bytes.length > 0).forEach(bytes -> {
             try {
-                var unused = BuiltInTestChain.MODULES.operation(bytes);
+                var _ = BuiltInTestChain.MODULES.operation(bytes);
             } catch (IllegalArgumentException e) {
                 byMessage.put(String.valueOf(e.getMessage()), bytes);
             }

@@ -122,7 +122,7 @@ public final class MulticastDns implements AutoCloseable {
             lastAddresses = addresses;
             exchange.renewOwn(); // peers take a new address only from a record with a higher number
         }
-        InetSocketAddress group = new InetSocketAddress(groupFor(addresses.get(0)), PORT);
+        InetSocketAddress group = new InetSocketAddress(groupFor(addresses.getFirst()), PORT);
         try (DatagramChannel channel = DatagramChannel.open(
                 group.getAddress().equals(GROUP) ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6)) {
             channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);

@@ -98,7 +98,7 @@ public final class PeerFiles implements AutoCloseable {
         files.reachedWritten = files.encodeReached();
         files.bansWritten = reputation.changes();
         long millis = INTERVAL.toMillis();
-        var unused = files.writer.scheduleWithFixedDelay(files::save, millis, millis, TimeUnit.MILLISECONDS);
+        var _ = files.writer.scheduleWithFixedDelay(files::save, millis, millis, TimeUnit.MILLISECONDS);
         return files;
     }
 

@@ -48,7 +48,7 @@ final class HandshakeLimit extends ChannelInboundHandlerAdapter {
         if (exceeded && context.channel().isActive()) {
             context.fireExceptionCaught(
                     new SSLHandshakeException("the handshake is longer than " + MAX_BYTES + " bytes"));
-            var unused = context.close();
+            var _ = context.close();
         }
     }
 }

@@ -391,7 +391,7 @@ class PeerBookTest {
         Identity identity = new Identity(key(number), TestPeer.CHAIN, SignatureSchemes.ed25519(), validator);
         return RECORDS.computeIfAbsent(
                 List.of(number, version, address, validator),
-                unused -> PeerRecord.sign(identity, version, List.of(address)));
+                _ -> PeerRecord.sign(identity, version, List.of(address)));
     }
 
     @Test

@@ -84,7 +84,7 @@ class HandshakeLimitTest {
         End client = new End(Tls.of(HONEST, clientBy).client());
         End server = new End(Tls.of(HONEST, serverBy).server());
         for (End end : List.of(client, server)) {
-            var unused = end.channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[100_000]));
+            var _ = end.channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[100_000]));
         }
 
         exchange(client, server);
@@ -103,7 +103,7 @@ class HandshakeLimitTest {
                     new End(((offers & 1) == 0 ? Tls.of(HONEST, clientBy) : Tls.forPeers(HONEST, clientBy)).client());
             End server =
                     new End(((offers & 2) == 0 ? Tls.of(HONEST, serverBy) : Tls.forPeers(HONEST, serverBy)).server());
-            var unused = client.channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[1]));
+            var _ = client.channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[1]));
 
             exchange(client, server);
 
@@ -121,7 +121,7 @@ class HandshakeLimitTest {
         End server = new End(Tls.of(HONEST, serverBy).server());
         exchange(client, server);
 
-        var unused = client.channel.pipeline().get(SslHandler.class).closeOutbound();
+        var _ = client.channel.pipeline().get(SslHandler.class).closeOutbound();
         server.readFrom(client);
 
         assertThat(server.channel.isOpen()).isFalse();

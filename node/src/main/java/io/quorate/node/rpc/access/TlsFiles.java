@@ -106,7 +106,7 @@ public final class TlsFiles implements AutoCloseable {
 
     /** Follows the files until {@link #close}. */
     public void watch() {
-        var unused = poller.scheduleWithFixedDelay(this::poll, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = poller.scheduleWithFixedDelay(this::poll, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** The context for a new connection. */
@@ -191,7 +191,7 @@ public final class TlsFiles implements AutoCloseable {
     }
 
     private static String nameOf(X509Certificate one, ServerCertificate all) {
-        return one.equals(all.chain().get(0))
+        return one.equals(all.chain().getFirst())
                 ? "the TLS certificate"
                 : "the certificate of the authority " + one.getSubjectX500Principal() + " in the TLS chain";
     }

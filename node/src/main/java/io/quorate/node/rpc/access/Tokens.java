@@ -314,7 +314,7 @@ public final class Tokens {
                                 .orElse(1),
                         soon.isEmpty() ? Headroom.Level.ENOUGH : Headroom.Level.LOW,
                         "tokens and sessions that expire soon: " + soon.size()
-                                + (soon.isEmpty() ? "" : ", the first at " + soon.get(0)),
+                                + (soon.isEmpty() ? "" : ", the first at " + soon.getFirst()),
                         "find them with quorate token list, and replace them, or extend them with quorate token create NAME --change"
                                 + " --expires WHEN"),
                 new Headroom(
@@ -398,7 +398,7 @@ public final class Tokens {
                     change.expiresMillis().or(old::expiresMillis),
                     Optional.empty(),
                     Optional.empty());
-            var unused = entry.rightsOf(token);
+            var _ = entry.rightsOf(token);
             checkExpiry(token, now);
             editor.ifPresent(caller -> checkCreator(caller, token));
             return token;

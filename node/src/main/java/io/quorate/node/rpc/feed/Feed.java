@@ -103,7 +103,7 @@ public final class Feed implements AutoCloseable {
     private void schedule(AtomicBoolean pending, long millis, Runnable task) {
         if (!subscribers.isEmpty() && pending.compareAndSet(false, true)) {
             try {
-                var unused = thread.schedule(
+                var _ = thread.schedule(
                         () -> {
                             pending.set(false);
                             task.run();

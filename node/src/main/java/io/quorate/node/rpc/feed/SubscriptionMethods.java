@@ -47,12 +47,12 @@ public final class SubscriptionMethods {
             return method;
         }
         List<Parameter> parameters = new ArrayList<>(method.parameters());
-        Parameter topic = parameters.get(0);
+        Parameter topic = parameters.getFirst();
         List<String> labels = new ArrayList<>(((JsonSchema.Choice) topic.jsonSchema()).words());
         for (EventTopic one : added) {
             labels.add(labels.indexOf("evidence"), one.label());
             // The first filter has always come before "module". Any further one must not move that.
-            parameters.add(parameters.size() - (one.equals(added.get(0)) ? 1 : 0), one.filter());
+            parameters.add(parameters.size() - (one.equals(added.getFirst()) ? 1 : 0), one.filter());
         }
         for (RowTopic<?> one : rowTopics) {
             labels.add(one.module());

@@ -64,7 +64,7 @@ public final class CallerSigners {
                 .filter(Names.local(name)::startsWith)
                 .toList();
         if (matching.stream().noneMatch(applies)) {
-            String reason = "its prefix " + Quoted.of(matching.get(0)) + " is meant for other names";
+            String reason = "its prefix " + Quoted.of(matching.getFirst()) + " is meant for other names";
             throw outside(instance, registered.prefixes(), name, reason);
         }
         return keyOf(state, instance, registered, delegate -> delegate.covers(name));

@@ -20,7 +20,7 @@ public final class CommonFields {
      */
     public static String instance(CallerNames names, String given) throws RpcException {
         String instance = names.require("instanceId", given);
-        var unused = Arguments.valid("instanceId", () -> Names.requireFull("an instance", instance));
+        var _ = Arguments.valid("instanceId", () -> Names.requireFull("an instance", instance));
         return instance;
     }
 }

@@ -173,8 +173,8 @@ final class ConsensusMethods {
                 .collect(Collectors.groupingBy(Round::epoch, TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .map(ofEpoch ->
-                        new ViewRange(ofEpoch.get(0).epoch(), ofEpoch.get(0).view(), ofEpoch.size()))
+                .map(ofEpoch -> new ViewRange(
+                        ofEpoch.getFirst().epoch(), ofEpoch.getFirst().view(), ofEpoch.size()))
                 .toList();
     }
 

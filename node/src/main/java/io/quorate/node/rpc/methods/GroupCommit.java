@@ -48,7 +48,7 @@ final class GroupCommit {
     /** The first operations that fit into one transaction, and at least one. */
     static List<byte[]> fitting(List<byte[]> operations) {
         int count = 1;
-        int bytes = operations.get(0).length;
+        int bytes = operations.getFirst().length;
         while (count < Math.min(operations.size(), Transaction.MAX_OPERATIONS)
                 && bytes + operations.get(count).length <= MAX_BYTES) {
             bytes += operations.get(count++).length;
@@ -106,7 +106,7 @@ final class GroupCommit {
         }
         lane.drain();
         CompletableFuture<Boolean> timer = timeouts.apply(timeout);
-        var unused = timer.thenAccept(passed -> {
+        var _ = timer.thenAccept(passed -> {
             if (passed) {
                 completions.execute(() -> lane.expire(call));
             }
@@ -199,7 +199,7 @@ final class GroupCommit {
 
         private void send(List<Pending> group, boolean again) {
             // Composing turns whatever signing throws into a failed future, so that no group stays in flight for ever.
-            var unused = CompletableFuture.completedFuture(group)
+            var _ = CompletableFuture.completedFuture(group)
                     .thenCompose(this::submit)
                     .whenComplete((sent, fault) -> {
                         if (fault != null) {

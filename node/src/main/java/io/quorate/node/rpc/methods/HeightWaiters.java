@@ -26,7 +26,7 @@ final class HeightWaiters {
         Key key = new Key(height.number(), tickets.incrementAndGet());
         CompletableFuture<Height> reached = new CompletableFuture<>();
         waiting.put(key, reached);
-        var unused = reached.whenComplete((done, failure) -> waiting.remove(key));
+        var _ = reached.whenComplete((done, failure) -> waiting.remove(key));
         wake(); // the block may have come before the entry
         return reached;
     }

@@ -52,7 +52,7 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
         }
         List<String> granted =
                 prefixes.or(() -> known.map(MemberInstance::prefixes)).orElse(List.of());
-        var unused = Arguments.valid("prefixes", () -> InstanceKeyRules.requirePrefixes(granted));
+        var _ = Arguments.valid("prefixes", () -> InstanceKeyRules.requirePrefixes(granted));
         OwnKey key = own.isPresent() ? own.get() : create(name, member);
         MembersProto.Call.Builder call = MembersProto.Call.newBuilder();
         call.getRegisterInstanceBuilder()
@@ -94,7 +94,7 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
      */
     CompletableFuture<RpcAnswer<Registered>> delegate(String name, Optional<List<String>> prefixes, Caller caller)
             throws RpcException {
-        var unused = operatorsMember(name);
+        var _ = operatorsMember(name);
         MemberInstance original = MemberInstance.find(node.blocks().state(), name)
                 .orElseThrow(() -> SignedCalls.refused(
                         "NOT_REGISTERED",
@@ -123,7 +123,7 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
     }
 
     CompletableFuture<RpcAnswer<Revoked>> revoke(String name, Caller caller) throws RpcException {
-        var unused = operatorsMember(name);
+        var _ = operatorsMember(name);
         return calls.sendRevoking(
                 caller,
                 keys.operatorFor(name),

@@ -70,7 +70,7 @@ final class PrefixMethods {
             List<ListedKey> page =
                     read.stream().limit(limit).map(PrefixMethods::listed).toList();
             boolean more = read.size() > limit || StateEntry.bytes(read) >= PAGE_BYTES;
-            Optional<String> next = more ? Optional.of(page.get(page.size() - 1).key()) : Optional.empty();
+            Optional<String> next = more ? Optional.of(page.getLast().key()) : Optional.empty();
             return new KeyPage(full, page, next, asOf);
         });
     }

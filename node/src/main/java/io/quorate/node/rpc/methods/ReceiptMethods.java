@@ -75,7 +75,8 @@ final class ReceiptMethods {
         this.kinds = kinds;
         this.gates = gates;
         kinds.forEach(kind -> selectors.add(
-                kind.leading() ? 0 : selectors.size(), kind.parameters().get(0).name()));
+                kind.leading() ? 0 : selectors.size(),
+                kind.parameters().getFirst().name()));
     }
 
     /** Adds the applications' parameters to {@code chain.receipt}. */
@@ -95,7 +96,7 @@ final class ReceiptMethods {
 
     private String selectors(String quote) {
         List<String> all = selectors.stream().map(name -> quote + name + quote).toList();
-        return String.join(", ", all.subList(0, all.size() - 1)) + " and " + all.get(all.size() - 1);
+        return String.join(", ", all.subList(0, all.size() - 1)) + " and " + all.getLast();
     }
 
     @RpcFunction(
@@ -124,12 +125,12 @@ final class ReceiptMethods {
             if (key.isEmpty()) {
                 throw Arguments.invalid("key", "is required with \"table\"");
             }
-            var unused = Arguments.valid(
+            var _ = Arguments.valid(
                     "table", () -> ModuleNames.requireTable(node.chain().schemas(), table.get()));
         }
         if (selectors.stream().filter(call.values()::hasNonNull).count() != 1) {
             throw Arguments.invalid(
-                    tx.isPresent() ? "tx" : key.isPresent() ? "key" : selectors.get(0),
+                    tx.isPresent() ? "tx" : key.isPresent() ? "key" : selectors.getFirst(),
                     "is invalid: specify exactly one of " + selectors("\""));
         }
         if (content && tx.isEmpty()) {
@@ -143,7 +144,8 @@ final class ReceiptMethods {
             return reads.read(
                     options,
                     call.caller(),
-                    encoded((state, asOf) -> build(state.height(), claims.get(0).of(state, asOf), from)));
+                    encoded((state, asOf) ->
+                            build(state.height(), claims.getFirst().of(state, asOf), from)));
         }
         if (tx.isPresent()) {
             // An execution never changes, so a stale node may prove it too.
@@ -160,7 +162,7 @@ final class ReceiptMethods {
         String given = key.orElseThrow();
         // Only the built-in modules are known to have keys of the form member/name.
         String name = table.isPresent() ? given : names.of(call.caller()).require(kind, given);
-        var unused = key(kind, name);
+        var _ = key(kind, name);
         return reads.read(
                 options,
                 call.caller(),

@@ -111,7 +111,7 @@ public final class SignedCalls {
     public <T> CompletableFuture<RpcAnswer<T>> send(
             Caller caller, Signer signer, Operation operation, Function<Executed, T> result) {
         return send(caller, List.of(new Ready(Optional::empty, signer, operation)), Optional.of(breaker.always()))
-                .thenApply(all -> answer(all.get(0), result));
+                .thenApply(all -> answer(all.getFirst(), result));
     }
 
     /**
@@ -163,7 +163,7 @@ public final class SignedCalls {
                         timeout(caller))
                 .send(operations)
                 .thenApply(all -> answer(
-                        all.get(all.size() - 1),
+                        all.getLast(),
                         last -> result.apply(
                                 all.stream().map(Executed.class::cast).toList())));
     }
@@ -241,7 +241,7 @@ public final class SignedCalls {
 
     /** Sends an instance's operation, and answers with a record made of its result. */
     public <T> CompletableFuture<RpcAnswer<T>> send(Caller caller, Ready operation, Function<Executed, T> result) {
-        return send(caller, List.of(operation)).thenApply(all -> answer(all.get(0), result));
+        return send(caller, List.of(operation)).thenApply(all -> answer(all.getFirst(), result));
     }
 
     /** Sends the instances' operations of one call, and waits until each has its outcome. The timeout starts now. */

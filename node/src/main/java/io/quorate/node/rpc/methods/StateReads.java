@@ -164,7 +164,7 @@ public final class StateReads {
             long peerHeight =
                     allowsStale ? 0 : node.consensus().credibleTarget().orElse(0L);
             this.minHeight = new Height(Math.max(options.minHeight().number(), peerHeight));
-            var unused = answer.whenComplete((done, failure) -> release());
+            var _ = answer.whenComplete((done, failure) -> release());
         }
 
         void attempt() throws RpcException {
@@ -261,10 +261,10 @@ public final class StateReads {
             if (timer.isEmpty()) {
                 Lease slot = slots.reserve(caller.from(), 1, () -> fail(overloaded()))
                         .orElseThrow(() -> overloaded().asException());
-                var unused = answer.whenComplete((done, failure) -> slot.close());
+                var _ = answer.whenComplete((done, failure) -> slot.close());
                 startTimer();
             }
-            var unused = event.whenComplete((done, failure) -> resume(next));
+            var _ = event.whenComplete((done, failure) -> resume(next));
         }
 
         private void startTimer() {
@@ -274,7 +274,7 @@ public final class StateReads {
                 fail(onTimeout);
             });
             timer = Optional.of(running);
-            var unused = answer.whenComplete((done, failure) -> running.cancel(false));
+            var _ = answer.whenComplete((done, failure) -> running.cancel(false));
         }
 
         void resume(Step next) {

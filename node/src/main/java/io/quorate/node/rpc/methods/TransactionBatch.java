@@ -34,7 +34,7 @@ final class TransactionBatch {
         }
         try {
             List<CompletableFuture<Optional<Rejection>>> submitted = node.submit(List.copyOf(transactions));
-            var unused = CompletableFuture.allOf(submitted.toArray(CompletableFuture<?>[]::new))
+            var _ = CompletableFuture.allOf(submitted.toArray(CompletableFuture<?>[]::new))
                     .whenComplete((all, fault) -> {
                         if (fault == null
                                 && submitted.stream()
@@ -52,7 +52,7 @@ final class TransactionBatch {
     private void answer(List<CompletableFuture<Optional<Rejection>>> submitted) {
         for (int i = 0; i < submitted.size(); i++) {
             CompletableFuture<Optional<Rejection>> answer = answers.get(i);
-            var unused = submitted
+            var _ = submitted
                     .get(i)
                     .handle((rejection, fault) ->
                             fault == null ? answer.complete(rejection) : answer.completeExceptionally(fault));

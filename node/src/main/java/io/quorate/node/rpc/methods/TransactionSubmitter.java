@@ -122,7 +122,7 @@ final class TransactionSubmitter {
         }
         CompletableFuture<Completion> completion = new CompletableFuture<>();
         signed.put(transaction.id(), new Signed(transaction, completion));
-        var unused = completion.whenComplete((outcome, fault) -> signed.remove(transaction.id()));
+        var _ = completion.whenComplete((outcome, fault) -> signed.remove(transaction.id()));
         // Waits before the transaction is submitted, so that its finality cannot be missed.
         CompletableFuture<Completion> answer = awaitFinality(completion, node.whenFinal(transaction), timeout);
         CompletableFuture<Optional<Completion>> refusal =
@@ -304,7 +304,7 @@ final class TransactionSubmitter {
             return;
         }
         Lease lease = slot.get();
-        var unused = completion.whenComplete((outcome, fault) -> lease.close());
+        var _ = completion.whenComplete((outcome, fault) -> lease.close());
     }
 
     /**
@@ -313,7 +313,7 @@ final class TransactionSubmitter {
      */
     CompletableFuture<Completion> chargeFailure(ResourceScope from, CompletableFuture<Completion> completion) {
         CompletableFuture<Completion> charged = new CompletableFuture<>();
-        var unused = completion.whenComplete((outcome, fault) -> {
+        var _ = completion.whenComplete((outcome, fault) -> {
             if (fault != null) {
                 charged.completeExceptionally(fault);
             } else if (GroupCommit.hasFailed(outcome)) {
@@ -364,7 +364,7 @@ final class TransactionSubmitter {
     private static CompletableFuture<Completion> awaitFinality(
             CompletableFuture<Completion> completion, CompletableFuture<FinalTransaction> whenFinal, Duration timeout) {
         // A transaction that is final already completes the call here, even if the timeout is 0.
-        var unused = whenFinal.thenAccept(done -> completion.complete(new Completion.Final(done)));
+        var _ = whenFinal.thenAccept(done -> completion.complete(new Completion.Final(done)));
         return completion
                 .completeOnTimeout(new Completion.TimedOut(), timeout.toNanos(), TimeUnit.NANOSECONDS)
                 .whenComplete((outcome, fault) -> whenFinal.cancel(false));

@@ -63,7 +63,7 @@ final class TransactionSummaries {
                         : Optional.empty(),
                 decoder.caveat(found.result()),
                 found.result() instanceof TransactionResult.Ok ok && SubmitEvidence.isAloneIn(transaction)
-                        ? slashed(ok.results().get(0))
+                        ? slashed(ok.results().getFirst())
                         : List.of());
     }
 

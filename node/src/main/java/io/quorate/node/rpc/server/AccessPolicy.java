@@ -107,7 +107,7 @@ final class AccessPolicy {
     }
 
     private Optional<Tokens.Entry> known(List<String> secrets) {
-        return secrets.size() == 1 ? access.tokens().find(secrets.get(0)) : Optional.empty();
+        return secrets.size() == 1 ? access.tokens().find(secrets.getFirst()) : Optional.empty();
     }
 
     private static boolean isLocal(HttpHead head) {
@@ -138,8 +138,8 @@ final class AccessPolicy {
         if (origins.size() != 1) {
             return Optional.empty();
         }
-        boolean allowed = access.origins().contains(ANY) || access.origins().contains(origins.get(0));
-        return allowed ? Optional.of(origins.get(0)) : Optional.empty();
+        boolean allowed = access.origins().contains(ANY) || access.origins().contains(origins.getFirst());
+        return allowed ? Optional.of(origins.getFirst()) : Optional.empty();
     }
 
     /**

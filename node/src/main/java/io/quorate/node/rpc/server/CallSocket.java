@@ -81,7 +81,7 @@ record CallSocket(
 
     private void answer(
             SocketPeer peer, Subscriber.Message caller, int length, CompletableFuture<Optional<byte[]>> answer) {
-        var unused = answer.whenComplete((document, failure) -> {
+        var _ = answer.whenComplete((document, failure) -> {
             if (failure != null) {
                 peer.close(INTERNAL_ERROR, "internal error");
             } else {

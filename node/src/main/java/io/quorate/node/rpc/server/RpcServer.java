@@ -355,7 +355,7 @@ public final class RpcServer implements AutoCloseable {
         }
 
         private static <T> void forward(CompletableFuture<T> from, CompletableFuture<T> to) {
-            var unused = from.whenComplete((value, failure) -> {
+            var _ = from.whenComplete((value, failure) -> {
                 if (failure == null) {
                     to.complete(value);
                 } else {

@@ -32,15 +32,15 @@ record SessionCookie(String name, boolean secure) {
         if (origins.size() != 1 || hosts.size() != 1) {
             return Optional.empty();
         }
-        Matcher host = HOST.matcher(hosts.get(0));
+        Matcher host = HOST.matcher(hosts.getFirst());
         if (!host.matches()) {
             return Optional.empty();
         }
         String name = "quorate" + (host.group(2) == null ? "" : "-" + host.group(2));
-        if (origins.get(0).equalsIgnoreCase("https://" + hosts.get(0))) {
+        if (origins.getFirst().equalsIgnoreCase("https://" + hosts.getFirst())) {
             return Optional.of(new SessionCookie("__Host-" + name, true));
         }
-        return origins.get(0).equalsIgnoreCase("http://" + hosts.get(0)) && LOOPBACK.contains(host.group(1))
+        return origins.getFirst().equalsIgnoreCase("http://" + hosts.getFirst()) && LOOPBACK.contains(host.group(1))
                 ? Optional.of(new SessionCookie(name, false))
                 : Optional.empty();
     }

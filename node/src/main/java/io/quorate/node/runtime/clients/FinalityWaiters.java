@@ -77,7 +77,7 @@ public final class FinalityWaiters implements Observer {
             return some;
         });
         // Remove the entry when the future completes or is cancelled.
-        var unused = future.whenComplete((done, failure) -> remove(id, waiterId));
+        var _ = future.whenComplete((done, failure) -> remove(id, waiterId));
         // Search after adding the entry: onFinal() reports a later transaction, and this finds an earlier one.
         try {
             // A damaged index must not fail the wait for a new transaction. A damaged block of this one does.

@@ -113,7 +113,7 @@ public final class ValidatorsBenchmark implements Callable<Integer> {
                 && System.nanoTime() - start < Duration.ofSeconds(warmupSeconds).toNanos()) {
             long stepStart = System.nanoTime();
             ThreadTimes before = ThreadTimes.now();
-            var unused = network.load(WARMUP_STEP);
+            var _ = network.load(WARMUP_STEP);
             quiet = ThreadTimes.now().minus(before).compilersBusyPercent(System.nanoTime() - stepStart) < QUIET_PERCENT;
         }
         return Duration.ofNanos(System.nanoTime() - start);

@@ -12,15 +12,15 @@ import japicmp.model.JApiClass;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.MethodModel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
-import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassTransform;
-import java.lang.classfile.MethodModel;
 
 /** Module jars see what they saw in 0.3.0: see compatibility.md, What module jars see. */
 class SharedClassesTest {
@@ -68,7 +68,8 @@ class SharedClassesTest {
         ClassFile files = ClassFile.of();
         byte[] changed = files.transformClass(
                 files.parse(baseline.get(file)),
-                ClassTransform.dropping(member -> member instanceof MethodModel method && method.methodName().equalsString("local")));
+                ClassTransform.dropping(member -> member instanceof MethodModel method
+                        && method.methodName().equalsString("local")));
         Map<String, byte[]> with = Map.of(file, baseline.get(file));
         Map<String, byte[]> without = Map.of(file, changed);
 

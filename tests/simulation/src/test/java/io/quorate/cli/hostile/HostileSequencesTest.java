@@ -137,7 +137,7 @@ class HostileSequencesTest extends AttackFixture {
                     .put("force", true);
             CompletableFuture<FinalTransaction> own =
                     alice.submit(signed(OwnerRequests.operation(request(sequence, brief.build()))));
-            var unused = catchThrowable(() -> rpc.call("member.submit", parameters, Duration.ofSeconds(60)));
+            var _ = catchThrowable(() -> rpc.call("member.submit", parameters, Duration.ofSeconds(60)));
             cluster.awaitHeight(own.get().height());
         }
         judge.assertWritesBecomeFinal();

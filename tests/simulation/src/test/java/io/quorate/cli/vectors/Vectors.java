@@ -93,7 +93,7 @@ public final class Vectors {
     }
 
     public Genesis genesis(String name) {
-        return chains.computeIfAbsent(name, unused -> GenesisFormat.parse(read("genesis/" + name), name));
+        return chains.computeIfAbsent(name, _ -> GenesisFormat.parse(read("genesis/" + name), name));
     }
 
     /** Those of the members {@link #VERDICT} that apply. */

@@ -130,7 +130,7 @@ class NarratorTest {
                 20);
         List<RoundSummary> summaries = new ArrayList<>();
         Narrator narrator = new Narrator(byzantine, 20, summaries::add);
-        var unused = Simulation.run(byzantine, narrator);
+        var _ = Simulation.run(byzantine, narrator);
         narrator.finish();
         return summaries;
     }

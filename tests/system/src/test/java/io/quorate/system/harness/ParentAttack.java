@@ -80,7 +80,7 @@ public final class ParentAttack implements HostileReplica.Conduct, AutoCloseable
 
     public synchronized void begin() {
         hasBegun = true;
-        var unused = poller.scheduleWithFixedDelay(this::tryProposing, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = poller.scheduleWithFixedDelay(this::tryProposing, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** The number of turns in which it has attacked. */

@@ -31,8 +31,13 @@ final class TunDevice {
 
     private static final Linker.Option ERRNO = Linker.Option.captureCallState("errno");
     private static final FunctionDescriptor TRANSFER = FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG);
-    private static final MethodHandle OPEN = link("open", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT), ERRNO, Linker.Option.firstVariadicArg(2));
-    private static final MethodHandle IOCTL = link("ioctl", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, ADDRESS), ERRNO, Linker.Option.firstVariadicArg(2));
+    private static final MethodHandle OPEN =
+            link("open", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT), ERRNO, Linker.Option.firstVariadicArg(2));
+    private static final MethodHandle IOCTL = link(
+            "ioctl",
+            FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, ADDRESS),
+            ERRNO,
+            Linker.Option.firstVariadicArg(2));
     private static final MethodHandle READ = link("read", TRANSFER, ERRNO);
     private static final MethodHandle WRITE = link("write", TRANSFER);
 
@@ -59,13 +64,16 @@ final class TunDevice {
         do {
             length = call(() -> (long) READ.invokeExact(state, descriptor, buffer, buffer.byteSize()));
         } while (length < 0 && errno() == EINTR);
-        return length < 0 ? Optional.empty() : Optional.of(buffer.asSlice(0, length).toArray(JAVA_BYTE));
+        return length < 0
+                ? Optional.empty()
+                : Optional.of(buffer.asSlice(0, length).toArray(JAVA_BYTE));
     }
 
     /** Hands a packet to the kernel. It is lost if the interface is down or gone. */
     void deliver(byte[] packet) {
         try (Arena arena = Arena.ofConfined()) {
-            call(() -> (long) WRITE.invokeExact(descriptor, arena.allocateFrom(JAVA_BYTE, packet), (long) packet.length));
+            call(() ->
+                    (long) WRITE.invokeExact(descriptor, arena.allocateFrom(JAVA_BYTE, packet), (long) packet.length));
         }
     }
 

@@ -190,8 +190,7 @@ public final class ByzantineNode implements HostileReplica.Conduct, AutoCloseabl
         ByzantineNode started =
                 new ByzantineNode(characters, cluster.genesis(), consensus.signer(), operator.signer(), replica);
         replica.start(started);
-        var unused =
-                started.later.scheduleWithFixedDelay(started::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = started.later.scheduleWithFixedDelay(started::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
         return started;
     }
 
@@ -249,7 +248,7 @@ public final class ByzantineNode implements HostileReplica.Conduct, AutoCloseabl
         if (afterMicros == 0) {
             send.run();
         } else {
-            var unused = later.schedule(send, afterMicros, TimeUnit.MICROSECONDS);
+            var _ = later.schedule(send, afterMicros, TimeUnit.MICROSECONDS);
         }
     }
 }

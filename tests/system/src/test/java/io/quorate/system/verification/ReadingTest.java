@@ -275,7 +275,7 @@ class ReadingTest {
 
             local.stop("bob");
             local.stop("charlie");
-            var unused = alice.write("waits", "v");
+            var _ = alice.write("waits", "v");
             local.await(
                     "the write is pending",
                     () -> alice.node().pending().stream()

@@ -297,7 +297,7 @@ class VerifiedLogTest {
         Genesis other = Chains.load("local");
         List<Consumer<QuorateClient>> ways =
                 List.of(client -> client.connection().requireChain(other.chain()), client -> {
-                    var unused = new VerifyingReader(client, other, Optional.empty(), Duration.ofMinutes(5));
+                    var _ = new VerifyingReader(client, other, Optional.empty(), Duration.ofMinutes(5));
                 });
         for (Consumer<QuorateClient> way : ways) {
             QuorateClient client = QuorateClient.at(cluster.node("alice").rpcUrl());

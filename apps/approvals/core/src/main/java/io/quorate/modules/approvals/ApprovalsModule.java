@@ -76,7 +76,7 @@ public final class ApprovalsModule implements ChainModule<Settings, Call, Result
     public void check(Call call) {
         switch (call.getKindCase()) {
             case PUBLISH -> {
-                var unused = new PolicyVersion(call.getPublish());
+                var _ = new PolicyVersion(call.getPublish());
             }
             case OPEN -> {
                 Openings.check(call.getOpen().getOpening());

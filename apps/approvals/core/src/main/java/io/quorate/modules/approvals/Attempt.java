@@ -143,7 +143,7 @@ public final class Attempt {
 
     /** The attempt's own version. */
     public PolicyVersion version() {
-        return versions.get(0);
+        return versions.getFirst();
     }
 
     /** The versions whose thresholds must be met: its own and, for an amendment, the next. */

@@ -83,7 +83,7 @@ public sealed interface Electorate {
             }
             groups = groups.stream()
                     .map(group -> group.stream().sorted().toList())
-                    .sorted(Comparator.comparing(group -> group.get(0)))
+                    .sorted(Comparator.comparing(group -> group.getFirst()))
                     .toList();
             requireDifferent(sorted(groups));
             if (required < 1 || required > groups.size()) {

@@ -48,12 +48,12 @@ public record Prunings(WriteContext context, Released released, long reserved) {
             if (first.isEmpty()) {
                 return;
             }
-            QuorumProto.Pruning.Builder progress = first.get(0).getValue().toBuilder();
+            QuorumProto.Pruning.Builder progress = first.getFirst().getValue().toBuilder();
             Decision decision = Decisions.find(context, progress.getTopic()).orElseThrow();
             if (dropBallots(decision, progress) && dropElectors(decision, progress)) {
-                context.delete(PRUNINGS, first.get(0).getKey());
+                context.delete(PRUNINGS, first.getFirst().getKey());
             } else {
-                context.put(PRUNINGS, first.get(0).getKey(), progress.build());
+                context.put(PRUNINGS, first.getFirst().getKey(), progress.build());
             }
         }
     }

@@ -52,7 +52,7 @@ final class KeptIds {
             context.put(
                     LogTables.DELETED,
                     Table.sortable(now) + "/"
-                            + LogTables.entryKey(log, ids.get(0).getIndex()),
+                            + LogTables.entryKey(log, ids.getFirst().getIndex()),
                     DeletedIds.newBuilder()
                             .setLog(log)
                             .setTime(now)
@@ -78,15 +78,15 @@ final class KeptIds {
         while (context.workLeft() >= MIN_WORK_LEFT) {
             List<Map.Entry<String, DeletedIds>> first = context.scan(LogTables.DELETED, "", 1);
             if (first.isEmpty()
-                    || context.time().millis() - first.get(0).getValue().getTime() <= LIFETIME_MILLIS) {
+                    || context.time().millis() - first.getFirst().getValue().getTime() <= LIFETIME_MILLIS) {
                 return;
             }
-            String log = first.get(0).getValue().getLog();
-            for (DeletedId id : first.get(0).getValue().getIdsList()) {
+            String log = first.getFirst().getValue().getLog();
+            for (DeletedId id : first.getFirst().getValue().getIdsList()) {
                 context.delete(LogTables.IDS, LogTables.idKey(log, id.getMember(), id.getId()));
                 context.delete(LogTables.DIGESTS, LogTables.entryKey(log, id.getIndex()));
             }
-            context.delete(LogTables.DELETED, first.get(0).getKey());
+            context.delete(LogTables.DELETED, first.getFirst().getKey());
         }
     }
 }

@@ -98,7 +98,7 @@ final class ShareRules {
                 periods.add(before.getPeriods(i));
             }
         }
-        if (periods.isEmpty() || periods.get(periods.size() - 1).getRetentionMillis() != retention) {
+        if (periods.isEmpty() || periods.getLast().getRetentionMillis() != retention) {
             periods.add(RetentionPeriod.newBuilder()
                     .setFirstIndex(periods.isEmpty() ? head.getOldest() : next)
                     .setRetentionMillis(retention)

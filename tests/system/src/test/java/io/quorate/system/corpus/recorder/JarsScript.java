@@ -45,7 +45,9 @@ record JarsScript(ChainRecording chain, ModuleJar probe) {
     static void recordText(ChainRecording chain) throws IOException {
         chain.start(chain.genesis());
         new JarsScript(chain, chain.jar("probe")).upgrade("probe", 1);
-        Stream.of(0xA, 0xE4, 0x200B, 0x2028, 0x20C0, 0xD800, 0xE000, 0x1F977, 0x1FAE0, 0x1FAE8, 0x1FAE9, 0x2EBF0, 0x10FFFF)
+        Stream.of(
+                        0xA, 0xE4, 0x200B, 0x2028, 0x20C0, 0xD800, 0xE000, 0x1F977, 0x1FAE0, 0x1FAE8, 0x1FAE9, 0x2EBF0,
+                        0x10FFFF)
                 .forEach(character -> chain.send(OK, "a", call("describe " + character)));
     }
 

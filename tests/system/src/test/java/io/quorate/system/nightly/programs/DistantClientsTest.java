@@ -84,7 +84,7 @@ class DistantClientsTest {
                 .result(
                         "log.share",
                         Map.of("log", MOVING, "writers", List.of(), "retentionMillis", 10_000, "expire", true));
-        var unused = writer.scheduleAtFixedRate(this::append, 0, 50, TimeUnit.MILLISECONDS);
+        var _ = writer.scheduleAtFixedRate(this::append, 0, 50, TimeUnit.MILLISECONDS);
         Await.until(
                 "the first expiry",
                 node::toString,
@@ -190,8 +190,7 @@ class DistantClientsTest {
                         files.authority().toString()));
         Process process = builder.start();
         try {
-            var unused =
-                    process.onExit().orTimeout(4, TimeUnit.MINUTES).whenComplete((ended, late) -> process.destroy());
+            var _ = process.onExit().orTimeout(4, TimeUnit.MINUTES).whenComplete((ended, late) -> process.destroy());
             List<Long> read = process.inputReader(UTF_8)
                     .lines()
                     .limit(entries)

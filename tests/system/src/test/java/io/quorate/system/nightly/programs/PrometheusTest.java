@@ -231,7 +231,7 @@ class PrometheusTest {
 
         Await.until("the metrics " + missing, () -> "missing: " + missing + "\n" + state(), () -> {
             for (Member member : services.members()) {
-                var unused = member.client()
+                var _ = member.client()
                         .result("kv.put", Map.of("key", member.name() + calls[0]++, "value", "x".repeat(10_000)));
             }
             missing.removeAll(scraped());
@@ -254,7 +254,7 @@ class PrometheusTest {
         int[] calls = {0};
         Await.until("all to be well by the alert rules", () -> rules() + "\n" + state(), () -> {
             try {
-                var unused = services.members()
+                var _ = services.members()
                         .get(0)
                         .client()
                         .result("kv.put", Map.of("key", "well-" + calls[0]++, "value", "x"));
@@ -566,7 +566,7 @@ class PrometheusTest {
         for (String panel : List.of("Up", "Signing", "Transactions finalized")) {
             String query = URLEncoder.encode(firstQueryOf(panel) + " > 0", StandardCharsets.UTF_8);
             Await.until("three lines in the panel " + panel, this::state, () -> {
-                var unused = services.members()
+                var _ = services.members()
                         .get(0)
                         .client()
                         .result("kv.put", Map.of("key", "panel-" + calls[0]++, "value", "x"));
@@ -603,7 +603,7 @@ class PrometheusTest {
         int[] calls = {0};
         awaitData(start, dashboard(), () -> {
             Map<String, String> put = Map.of("key", "query-" + calls[0]++, "value", "x".repeat(10_000));
-            var unused = alice.client().answer("kv.put", put);
+            var _ = alice.client().answer("kv.put", put);
             unused = alice.client().answer("kv.get", Map.of("key", "absent"));
             var refused = alice.client().with(Optional.of("wrong")).post(Rpc.body("chain.head", Map.of()));
         });

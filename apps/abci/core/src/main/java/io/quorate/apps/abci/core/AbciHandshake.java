@@ -71,7 +71,7 @@ public final class AbciHandshake {
         context.effects.log().read(state.getIndex(), 1, reply -> {
             if (reply instanceof Done<List<FinalEntry>> done && !done.value().isEmpty()) {
                 context.clear(Code.NODE_UNAVAILABLE);
-                if (CopyStates.bytes(done.value().get(0).hash()).equals(state.getEntryHash())) {
+                if (CopyStates.bytes(done.value().getFirst().hash()).equals(state.getEntryHash())) {
                     then.accept(state);
                 } else {
                     context.report(Code.DATA_MISMATCH, "the adapter's blocks were made from another log");

@@ -218,7 +218,7 @@ final class AbciCommand implements Callable<Integer>, LogFormatSource {
 
     private static void runUntil(CountDownLatch stop, AdapterRuntime adapter, AdapterMonitor monitor)
             throws InterruptedException {
-        var unused = adapter.failure().thenRun(stop::countDown);
+        var _ = adapter.failure().thenRun(stop::countDown);
         adapter.start();
         while (!stop.await(TICK_SECONDS, TimeUnit.SECONDS)) {
             monitor.tick();

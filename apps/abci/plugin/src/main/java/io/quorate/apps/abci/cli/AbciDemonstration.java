@@ -107,7 +107,7 @@ final class AbciDemonstration implements Demonstration {
             ADAPTERS.print(
                     terminal, adapter.member(), adapter.url(), adapter.process().pid());
         }
-        DevnetAdapter first = adapters.get(0);
+        DevnetAdapter first = adapters.getFirst();
         if (!first.url().endsWith(":" + firstPort())) {
             terminal.print("Port " + firstPort()
                     + " is in use: give clients one of these URLs, or they reach another process.");

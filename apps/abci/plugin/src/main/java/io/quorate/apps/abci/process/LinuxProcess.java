@@ -55,7 +55,7 @@ record LinuxProcess(long id, long parent, long session, long started) {
         while (!left.isEmpty()) {
             long overdue = System.nanoTime() - killAt;
             if (overdue > TimeUnit.MINUTES.toNanos(1)) {
-                throw OperatorException.failure("process " + left.get(0).id
+                throw OperatorException.failure("process " + left.getFirst().id
                         + " of the application cannot be killed: end it, and start the adapter again");
             }
             if (overdue >= 0) {

@@ -210,7 +210,7 @@ final class ApplicationCalls implements AdapterService.Listener {
     private <T> CompletableFuture<T> hand(Ticket ticket, int bytes, Supplier<CompletableFuture<T>> call) {
         Lease lease = handed.reserve(ticket.scope(), (long) CALL_BYTES + bytes).orElseThrow(CometException::busy);
         CompletableFuture<T> answer = call.get();
-        var unused = answer.whenComplete((value, failure) -> lease.close());
+        var _ = answer.whenComplete((value, failure) -> lease.close());
         return answer;
     }
 
@@ -229,12 +229,15 @@ final class ApplicationCalls implements AdapterService.Listener {
     /** The Cosmos SDK recognises a duplicate, a long transaction and a full pool by the first words of these texts. */
     private static TxResult checked(TxAdmission admission) {
         return switch (admission) {
-case TxAdmission.Checked checked -> checked.result();
-case TxAdmission.Duplicate _ -> throw CometException.failed("tx already exists in cache");
-case TxAdmission.TooLarge limit -> throw CometException.failed("tx too large: the limit is " + limit.maxBytes() + " bytes");
-case TxAdmission.TooMuchGas limit -> throw CometException.failed("tx wants too much gas: the limit of a block is " + limit.maxGas());
-case TxAdmission.Unavailable unavailable -> throw CometException.unavailable(unavailable.reason());
-case TxAdmission.PoolFull _ -> throw CometException.unavailable("mempool is full: retry later, or use another member's adapter");
-};
+            case TxAdmission.Checked checked -> checked.result();
+            case TxAdmission.Duplicate _ -> throw CometException.failed("tx already exists in cache");
+            case TxAdmission.TooLarge limit ->
+                throw CometException.failed("tx too large: the limit is " + limit.maxBytes() + " bytes");
+            case TxAdmission.TooMuchGas limit ->
+                throw CometException.failed("tx wants too much gas: the limit of a block is " + limit.maxGas());
+            case TxAdmission.Unavailable unavailable -> throw CometException.unavailable(unavailable.reason());
+            case TxAdmission.PoolFull _ ->
+                throw CometException.unavailable("mempool is full: retry later, or use another member's adapter");
+        };
     }
 }

@@ -55,7 +55,8 @@ record CometCall(JsonNode id, CometMethod method, JsonNode params, boolean inUri
         try {
             new QueryStringDecoder(query, StandardCharsets.UTF_8, false, MAX_URI_PARAMS, true)
                     .parameters()
-                    .forEach((name, values) -> params.put(name, values.get(0).isEmpty() ? null : values.get(0)));
+                    .forEach(
+                            (name, values) -> params.put(name, values.getFirst().isEmpty() ? null : values.getFirst()));
         } catch (IllegalArgumentException e) {
             throw CometException.invalid("a percent sign in the parameters is not followed by two hexadecimal digits");
         }

@@ -119,7 +119,7 @@ record CometQuery(Optional<String> event, Optional<Hash> hash, Optional<Heights>
         List<EventTerm> found = terms.stream()
                 .filter(term -> term.key().toStringUtf8().equals(key))
                 .toList();
-        if (found.stream().anyMatch(term -> !term.equals(found.get(0)))) {
+        if (found.stream().anyMatch(term -> !term.equals(found.getFirst()))) {
             throw CometException.invalid("the query has different values for " + key + ", so nothing can match");
         }
         terms.removeAll(found);

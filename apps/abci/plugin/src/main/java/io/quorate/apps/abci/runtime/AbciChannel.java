@@ -65,7 +65,7 @@ final class AbciChannel extends ByteToMessageDecoder {
         } catch (IOException e) {
             throw new IllegalStateException("a message is longer than its size", e);
         }
-        var unused = channel.write(Unpooled.wrappedBuffer(frame), channel.voidPromise());
+        var _ = channel.write(Unpooled.wrappedBuffer(frame), channel.voidPromise());
     }
 
     @Override
@@ -126,7 +126,7 @@ final class AbciChannel extends ByteToMessageDecoder {
         if (!failed) {
             failed = true;
             lost.accept(reason);
-            var unused = channel.close();
+            var _ = channel.close();
         }
     }
 }

@@ -162,7 +162,7 @@ public final class AdapterRuntime implements AdapterService, AutoCloseable {
     }
 
     private void stepAfter(long millis, Runnable task) {
-        var unused = thread.schedule(() -> run(task), millis, TimeUnit.MILLISECONDS);
+        var _ = thread.schedule(() -> run(task), millis, TimeUnit.MILLISECONDS);
     }
 
     private void run(Runnable task) {

@@ -132,7 +132,7 @@ record NodeLog(RpcClient node, String log, Executor executor, Executor steps, Co
     }
 
     private <T> void reply(CompletableFuture<T> result, Consumer<Reply<T>> then) {
-        var unused = result.<Reply<T>>handle((value, failure) -> failure == null ? new Done<>(value) : failed(failure))
+        var _ = result.<Reply<T>>handle((value, failure) -> failure == null ? new Done<>(value) : failed(failure))
                 .thenAccept(reply -> steps.execute(() -> then.accept(reply)));
     }
 

@@ -90,7 +90,7 @@ class VersionTextTest {
             for (int step = 0; step < 40; step++) {
                 PolicyVersion after;
                 Version.Builder next = before.message().toBuilder();
-                IntStream.rangeClosed(0, random.nextInt(2)).forEach(unused -> mutate(next, random));
+                IntStream.rangeClosed(0, random.nextInt(2)).forEach(_ -> mutate(next, random));
                 try {
                     after = new PolicyVersion(next.build());
                 } catch (IllegalArgumentException malformed) {

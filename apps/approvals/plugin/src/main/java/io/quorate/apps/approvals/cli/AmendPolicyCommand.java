@@ -118,7 +118,7 @@ final class AmendPolicyCommand extends ClientCommand<AmendPolicyCommand.Amended>
                 "version-" + described.number() + "-" + next.pin().toHex().substring(0, PIN_DIGITS_IN_NAME));
         ProvenPolicy before = client.read(client.attempts(chosen, true));
         // Who opens an amendment does not affect its approval, so a dry run needs no key.
-        String anybody = current.requesters().get(0).name();
+        String anybody = current.requesters().getFirst().name();
         Opening unsigned =
                 opening.complete(Opening.newBuilder().setNextVersion(next.message()), chosen, anybody, before);
         Preflight.checkAmendment(unsigned, before);

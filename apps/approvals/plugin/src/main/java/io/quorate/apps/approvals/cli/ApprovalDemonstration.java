@@ -197,7 +197,7 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
                         ProtoJson.of(
                                 Call.newBuilder().setPublish(version.message()).build()));
         // The node tries a call before it sends it, so repeating this one does no harm.
-        var unused = node.await("approvals.send", () -> {
+        var _ = node.await("approvals.send", () -> {
             try {
                 return Optional.of(node.call("approvals.policy", Json.object().put("policy", POLICY)));
             } catch (RpcErrorException e) {
@@ -231,7 +231,7 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
     private void vote(int index, Opening opening, Choice choice, String comment) throws InterruptedException {
         long start = System.nanoTime();
         DemoNode node = nodes.get(index);
-        var unused = node.await(
+        var _ = node.await(
                 "approvals.get",
                 () -> attempt(node).filter(found -> found.votes().size() == index));
         ApprovalsProto.Vote vote = ApprovalsProto.Vote.newBuilder()
@@ -258,7 +258,7 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
             throws InterruptedException {
         return node.await("approvals.relay", () -> {
             if (attempt(node).filter(found -> found.votes().size() == votes).isEmpty()) {
-                var unused = new ApprovalsClient(client(node)).relay(call, signature);
+                var _ = new ApprovalsClient(client(node)).relay(call, signature);
             }
             return attempt(node).filter(found -> found.votes().size() == votes);
         });
@@ -282,7 +282,7 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
     }
 
     private void verify(Hash pin) throws InterruptedException {
-        DemoNode node = nodes.get(nodes.size() - 1);
+        DemoNode node = nodes.getLast();
         Receipt receipt = node.await(
                 "chain.receipt",
                 () -> Optional.of(client(node).receipt(new AboutPolicy.Attempts(pin, request), Optional.empty())));

@@ -48,7 +48,7 @@ final class ApprovalQueryOptions {
     /** Hashes the files once. The result gives the query at the time of each call. */
     Supplier<ApprovalQuery> read(String name) {
         Hash pin = policy.pin();
-        var unused = requireName(name);
+        var _ = requireName(name);
         Optional<Duration> age = maxAge.map(
                 text -> OperatorException.check("--max-age: \"" + text + "\" ", () -> Durations.parseWithDays(text)));
         List<Subject> given = subjects.read();

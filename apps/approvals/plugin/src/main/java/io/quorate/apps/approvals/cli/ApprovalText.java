@@ -183,8 +183,7 @@ record ApprovalText(Terminal terminal) {
         policy.keys().stream().filter(key -> key.current() || key.revoked()).forEach(this::print);
         if (policy.history().size() > 1) {
             policy.history().forEach(this::print);
-            PolicyJson.VersionJson oldest =
-                    policy.history().get(policy.history().size() - 1);
+            PolicyJson.VersionJson oldest = policy.history().getLast();
             if (oldest.number() > 1) {
                 line(
                         "more",

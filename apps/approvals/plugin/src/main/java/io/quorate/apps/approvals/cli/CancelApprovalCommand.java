@@ -56,7 +56,7 @@ final class CancelApprovalCommand extends ClientCommand<AttemptJson> {
         Call call =
                 Call.newBuilder().setCancel(Cancel.newBuilder().setAttempt(id)).build();
         if (asOperator) {
-            var unused = NodeApprovals.send(node, call);
+            var _ = NodeApprovals.send(node, call);
             return NodeApprovals.get(
                             node,
                             new PolicyReference(client.pin().toHex()),

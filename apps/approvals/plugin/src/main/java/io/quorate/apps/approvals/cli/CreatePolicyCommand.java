@@ -111,7 +111,7 @@ final class CreatePolicyCommand extends ClientCommand<PolicyJson> {
             new ApprovalText(terminal.messages()).print(described);
             confirmation.require(
                     "Once it is published, only its own people can change this policy. Publish it?", terminal);
-            var unused = NodeApprovals.send(
+            var _ = NodeApprovals.send(
                     node, Call.newBuilder().setPublish(version.message()).build());
         }
         return described;

@@ -63,7 +63,7 @@ final class KeyChoice {
                 .toList();
         if (own.isEmpty()) {
             throw OperatorException.failure(Quoted.of(argument) + " belongs to member "
-                    + named.get(0).member() + ", not to " + member + ": only that member can do this");
+                    + named.getFirst().member() + ", not to " + member + ": only that member can do this");
         }
         return own;
     }

@@ -88,9 +88,9 @@ final class LiftRevocationCommand extends ClientCommand<LiftRevocationCommand.Li
                             ? " has no key that " + member + " has revoked"
                             : " has several revoked keys: name one by its fingerprint"));
         }
-        VoterKey key = revoked.get(0).key();
+        VoterKey key = revoked.getFirst().key();
         terminal.messages()
-                .show("You let " + revoked.get(0).describe() + " sign again in the policy " + policy.name()
+                .show("You let " + revoked.getFirst().describe() + " sign again in the policy " + policy.name()
                         + (before.state().stateOf(member, key).getTheft() != 0
                                 ? ", although it was reported as STOLEN."
                                 : "."));
@@ -101,7 +101,7 @@ final class LiftRevocationCommand extends ClientCommand<LiftRevocationCommand.Li
                         .setMember(member)
                         .setKey(PolicyKeys.encode(key)))
                 .build();
-        var unused = client.send(
+        var _ = client.send(
                 call,
                 new StatementSigner.QuorateKey("--owner-key", ownerKey, passphraseFile, terminal),
                 before,

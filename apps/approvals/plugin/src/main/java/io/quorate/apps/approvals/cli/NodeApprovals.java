@@ -88,7 +88,7 @@ final class NodeApprovals {
     static boolean sendUnless(RpcClient node, Call call, String... codes) throws InterruptedException {
         return node.typed("approvals.send", client -> {
             try {
-                var unused = client.call("approvals.send", parameters(call), ApprovalAnswers.Sent.class);
+                var _ = client.call("approvals.send", parameters(call), ApprovalAnswers.Sent.class);
                 return true;
             } catch (RpcErrorException e) {
                 if (e.data("code").filter(List.of(codes)::contains).isPresent()) {

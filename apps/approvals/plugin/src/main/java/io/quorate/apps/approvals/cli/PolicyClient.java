@@ -115,7 +115,7 @@ record PolicyClient(RpcClient node, ReceiptTrust trust, Hash pin) {
                 "", () -> StatementCalls.statement(chain(), before.state().tables(), call)));
         String answer = "the node reported success";
         try {
-            var unused = new ApprovalsClient(new QuorateClient(node.connection())).relay(call, signature);
+            var _ = new ApprovalsClient(new QuorateClient(node.connection())).relay(call, signature);
         } catch (RpcErrorException e) {
             if (!e.mayHaveTakenEffect()) {
                 // Another process with the same key may have been faster.

@@ -120,7 +120,7 @@ final class PolicyDraft {
 
     /** Removes a name from all its roles. */
     void remove(String holder) {
-        var unused = entriesOf(holder);
+        var _ = entriesOf(holder);
         people.remove(holder);
         requesters.remove(holder);
     }

@@ -27,7 +27,7 @@ record ProvenPolicy(PolicyState state, List<Attempt> attempts, BlockTime now) {
                             + Quoted.of(name) + ": quorate approval list --waiting shows what waits"
                             + (amendment ? "" : "; for an amendment, add --amendment"));
         }
-        return attempts.get(attempts.size() - 1);
+        return attempts.getLast();
     }
 
     Optional<Attempt> attempt(AttemptId id) {

@@ -120,12 +120,12 @@ record PublicKeys(Path directory, Consumer<String> warnings) {
     private static List<String> principals(String line) {
         List<String> words = words(line);
         if (keyAt(words) < 1
-                || words.get(0)
+                || words.getFirst()
                         .matches(
                                 "(?i)(.*,)?([a-z-]+=.*|restrict|cert-authority|verify-required|(no-)?(pty|user-rc|touch-required|[a-z0-9]+-forwarding))(,.*)?")) {
             return List.of();
         }
-        return List.of(words.get(0).replace("\"", "").split(",", -1));
+        return List.of(words.getFirst().replace("\"", "").split(",", -1));
     }
 
     private static VoterKey parse(String line) {

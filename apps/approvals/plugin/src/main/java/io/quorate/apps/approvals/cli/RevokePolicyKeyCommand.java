@@ -178,7 +178,7 @@ final class RevokePolicyKeyCommand extends ClientCommand<RevokePolicyKeyCommand.
 
     /** A key that is revoked already must not keep the others from being revoked. */
     private static void revoke(RpcClient node, Call call) throws InterruptedException {
-        var unused = NodeApprovals.sendUnless(node, call, ApprovalFailures.ALREADY_REVOKED.code());
+        var _ = NodeApprovals.sendUnless(node, call, ApprovalFailures.ALREADY_REVOKED.code());
     }
 
     @Override

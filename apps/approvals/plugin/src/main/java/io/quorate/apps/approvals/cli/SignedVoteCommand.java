@@ -109,7 +109,7 @@ abstract class SignedVoteCommand extends ClientCommand<AttemptJson> {
                     about,
                     ballot::isRecordedIn);
         }
-        AttemptId voted = attempts.get(attempts.size() - 1).id();
+        AttemptId voted = attempts.getLast().id();
         for (Attempt other : after.attempts()) {
             if (!other.id().equals(voted) && Verdicts.status(other, after.now()) == Status.APPROVED) {
                 terminal.messages()

@@ -63,7 +63,7 @@ public final class ApprovalsNodePlugin implements NodePlugin {
     public void checkSettings(Settings settings, Problems problems) {
         for (String text : settings.get(POLICIES)) {
             try {
-                var unused = new PolicyReference(text);
+                var _ = new PolicyReference(text);
             } catch (IllegalArgumentException e) {
                 problems.add("--policies " + Quoted.of(text) + ": " + e.getMessage());
             }

@@ -92,7 +92,7 @@ record PolicyMethods(StateReads reads, Supplier<List<PolicyReference>> pinned) {
         return reads.read(options, call.caller(), (state, asOf) -> {
             StateReader tables = new TableReader(state);
             if (policy.isPresent()) {
-                var unused = require(references.get(0), tables);
+                var _ = require(references.getFirst(), tables);
             }
             List<AttemptSummary> attempts = new ArrayList<>();
             ApprovalInbox inbox = new ApprovalInbox(tables, references);

@@ -217,7 +217,7 @@ final class ApprovalWorkload {
                 vote(waiting.get(), Choice.APPROVE, 3);
             } else if (random.happens(0.25)) {
                 int group = random.below(current.groups().size());
-                KeyHolder opener = current.groups().get(group).get(0);
+                KeyHolder opener = current.groups().get(group).getFirst();
                 Opening amendment = nextAttempt(name, opener, 60 * SECOND_MILLIS)
                         .setNextVersion(policy.next(current.message(), group))
                         .build();

@@ -109,13 +109,13 @@ final class SimulatedPolicy {
 
     /** The key with which its holder signs. */
     VoterKey keyOf(KeyHolder holder) {
-        return holder.keys().get(stolen.contains(holder.keys().get(0)) ? 1 : 0);
+        return holder.keys().get(stolen.contains(holder.keys().getFirst()) ? 1 : 0);
     }
 
     /** Returns the stolen key. Its holder signs with the spare one from now on. */
     VoterKey stealFrom(KeyHolder holder) {
-        stolen.add(holder.keys().get(0));
-        return holder.keys().get(0);
+        stolen.add(holder.keys().getFirst());
+        return holder.keys().getFirst();
     }
 
     Call publish() {

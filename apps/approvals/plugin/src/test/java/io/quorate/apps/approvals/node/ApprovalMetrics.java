@@ -13,7 +13,7 @@ public final class ApprovalMetrics {
     private ApprovalMetrics() {}
 
     public static void addTo(NodeMetrics metrics) {
-        var unused = new RequestGauges(metrics);
+        var _ = new RequestGauges(metrics);
         new WebhookReports(() -> List.of(new ReceiverStatus("chat", 0, 0, 0, Optional.empty())))
                 .showIn(metrics.registry());
     }

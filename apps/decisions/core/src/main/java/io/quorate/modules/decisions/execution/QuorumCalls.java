@@ -120,7 +120,7 @@ public final class QuorumCalls {
     private static void check(QuorumProto.Commit commit) {
         Texts.instanceId(commit.getInstanceId());
         Texts.topic(commit.getDecision());
-        var unused = Hash.of(commit.getCommitment().toByteArray());
+        var _ = Hash.of(commit.getCommitment().toByteArray());
     }
 
     private static void check(QuorumProto.Reveal reveal) {

@@ -51,7 +51,7 @@ final class CommitCommand extends ClientCommand<Changed> {
         String value = valueOption.read(terminal);
         Optional<SigningClient> local = signing.client(client, terminal);
         ballot.complete(client, local);
-        var unused = OperatorException.check(
+        var _ = OperatorException.check(
                 "", () -> QuorumCalls.vote(ballot.instance(), ballot.decision(), value, Optional.empty()));
         String decision = ballot.decision();
         String instance = ballot.instance();

@@ -38,7 +38,7 @@ final class DecisionDemonstration implements Demonstration {
         vote(stage.node(0), topic, 0);
         vote(stage.node(1), topic, 1);
         DemoNode node = stage.node(2);
-        var unused = node.await(
+        var _ = node.await(
                 "reading " + topic,
                 () -> decision(node, topic).flatMap(found -> found.ended().result()));
         Outcome.Proven proven = node.prove(new AboutDecision(topic), stage.genesis());

@@ -21,7 +21,7 @@ record DecisionOpening(String decision, DecisionRules rules) {
      * @throws IllegalArgumentException if the call would be malformed
      */
     DecisionOpening {
-        var unused = QuorumCalls.open(decision, rules);
+        var _ = QuorumCalls.open(decision, rules);
     }
 
     /**

@@ -53,7 +53,7 @@ record DecisionWait(Poller poller, Polling.Clock clock, Consumer<String> progres
     /** Waits until the decision is closed or the limit, if any, expires. Polls at least once. */
     Outcome until(Optional<Duration> limit) throws InterruptedException {
         Observer observer = new Observer();
-        var unused = new Polling(clock, progress).until(limit, observer);
+        var _ = new Polling(clock, progress).until(limit, observer);
         return observer.outcome;
     }
 

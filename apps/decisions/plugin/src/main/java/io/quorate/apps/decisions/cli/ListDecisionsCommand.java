@@ -83,7 +83,7 @@ final class ListDecisionsCommand implements Callable<Integer> {
         RpcClient client = node.client();
         DecisionFeed feed = new DecisionFeed(client, filters());
         List<ListedDecision> found =
-                client.typed(METHOD, unused -> follow ? feed.begin(limit + 1L) : feed.first(limit + 1L));
+                client.typed(METHOD, _ -> follow ? feed.begin(limit + 1L) : feed.first(limit + 1L));
         found.stream().limit(limit).forEach(this::print);
         if (found.size() > limit) {
             terminal.err().println("more decisions match: raise --limit");

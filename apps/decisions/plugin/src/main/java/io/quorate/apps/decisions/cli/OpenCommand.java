@@ -115,7 +115,7 @@ final class OpenCommand extends ClientCommand<Changed> {
         // Option errors are reported before any node is called.
 
         check();
-        var unused = ballot(When.now(BlockTime.EPOCH));
+        var _ = ballot(When.now(BlockTime.EPOCH));
         Optional<SigningClient> local = signing.client(client, terminal);
 
         BallotRule ballot = ballot(When.now(client.typed("chain.head", QuorateClient::time)));

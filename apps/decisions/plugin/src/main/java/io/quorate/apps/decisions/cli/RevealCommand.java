@@ -53,7 +53,7 @@ final class RevealCommand extends ClientCommand<Changed> {
     protected Changed execute(RpcClient client, Terminal terminal) throws InterruptedException {
         Optional<SigningClient> local = signing.client(client, terminal);
         ballot.complete(client, local);
-        var unused = OperatorException.check("", () -> Names.requireFull("an instance id", ballot.instance()));
+        var _ = OperatorException.check("", () -> Names.requireFull("an instance id", ballot.instance()));
         ChainId chain =
                 local.isPresent() ? local.get().chain() : client.typed("system.get_state", QuorateClient::chain);
         Path directory = ballot.directory(terminal);

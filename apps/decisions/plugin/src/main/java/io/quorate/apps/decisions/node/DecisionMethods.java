@@ -133,7 +133,7 @@ final class DecisionMethods {
                 () -> new DecisionRules(electorate, quorum, weighting, ballot));
         // Checks one parameter at a time, so that the error names the right one.
         String topic = DecisionFields.requireTopic(names, opening.decision());
-        var unused = Arguments.valid("decision", () -> QuorumCalls.prune(topic));
+        var _ = Arguments.valid("decision", () -> QuorumCalls.prune(topic));
         Operation operation = Arguments.valid("instances", () -> QuorumCalls.open(topic, rules));
         return calls.send(call.caller(), operator, operation, done -> done)
                 .thenCompose(sent -> changes.answer(topic, sent, call.caller()));
@@ -226,7 +226,7 @@ final class DecisionMethods {
         // Checks one parameter at a time, so that the error names the right one.
         String instance = CommonFields.instance(names, instanceId);
         String topic = DecisionFields.requireTopic(names, decision);
-        var unused = Arguments.valid("decision", () -> QuorumCalls.prune(topic));
+        var _ = Arguments.valid("decision", () -> QuorumCalls.prune(topic));
         Operation operation = Arguments.valid("value", () -> QuorumCalls.reveal(instance, topic, value, nonce));
         gate.check(topic);
         return calls.send(call.caller(), instances.prepare(instance, operation), done -> done)

@@ -83,9 +83,9 @@ final class VoteMethods {
     @Doc("Casts an instance's vote on a decision, signed by this node.")
     CompletableFuture<RpcAnswer<Voted>> vote(Ballot ballot, Arguments call) throws RpcException {
         return calls.send(call.caller(), List.of(prepare(ballot)))
-                .thenApply(outcomes -> outcomes.get(0) instanceof CircuitOpen
-                        ? new RpcAnswer.Result<>(votedOf(outcomes.get(0)))
-                        : SignedCalls.answer(outcomes.get(0), VoteMethods::votedOf));
+                .thenApply(outcomes -> outcomes.getFirst() instanceof CircuitOpen
+                        ? new RpcAnswer.Result<>(votedOf(outcomes.getFirst()))
+                        : SignedCalls.answer(outcomes.getFirst(), VoteMethods::votedOf));
     }
 
     @RpcFunction(value = "system.batch.process", scope = Scope.VOTE)
@@ -104,7 +104,7 @@ final class VoteMethods {
         // Checks one parameter at a time, so that the error names the right one.
         String instance = CommonFields.instance(names, ballot.instanceId());
         String topic = DecisionFields.requireTopic(names, ballot.decision());
-        var unused = Arguments.valid("decision", () -> QuorumCalls.prune(topic));
+        var _ = Arguments.valid("decision", () -> QuorumCalls.prune(topic));
         Operation operation = Arguments.valid(
                 "value", () -> QuorumCalls.vote(instance, topic, ballot.value(), ballot.totalInstances()));
         return instances.prepare(instance, operation);

@@ -27,7 +27,7 @@ final class VoteRates {
     /** Counts a vote. If the instance has reached its limit, returns the nanoseconds until its next vote instead. */
     synchronized OptionalLong count(String instance) {
         long now = nanos.getAsLong();
-        return byInstance.computeIfAbsent(instance, unused -> new VoteTimes()).count(now);
+        return byInstance.computeIfAbsent(instance, _ -> new VoteTimes()).count(now);
     }
 
     /** Ring buffer of the times of an instance's last votes. It grows on demand. */

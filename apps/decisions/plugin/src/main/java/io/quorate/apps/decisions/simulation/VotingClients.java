@@ -88,7 +88,7 @@ final class VotingClients {
                 : new Decision(clients.steadyMember().name("matter " + opened++), rules());
         decisions.add(decision);
         if (decisions.size() > MAX_DECISIONS) {
-            decisions.remove(0);
+            decisions.removeFirst();
         }
         submit(random.below(voters.size()), QuorumCalls.open(decision.name(), decision.rules()));
     }

@@ -49,7 +49,9 @@ public record AboutLog(String log, Optional<Long> from, int limit) implements Ab
         long first = from.orElse(range.oldest());
         return range.log().equals(log)
                 && entries.size() <= limit
-                && (entries.isEmpty() ? range.newest() < first : entries.get(0).index() == first);
+                && (entries.isEmpty()
+                        ? range.newest() < first
+                        : entries.getFirst().index() == first);
     }
 
     /** Builds the claim from a state in which the first entry was not trimmed. */
@@ -60,7 +62,7 @@ public record AboutLog(String log, Optional<Long> from, int limit) implements Ab
         Receipt.Entries proven = ProvingReader.claim(state, tables -> {
             LogTables.head(tables, log);
             if (!page.isEmpty()) {
-                var unused = LogTables.entry(tables, log, first + page.size() - 1);
+                var _ = LogTables.entry(tables, log, first + page.size() - 1);
             }
         });
         return new Receipt.Entries(

@@ -151,7 +151,7 @@ public final class LogAnswers {
                     start = at;
                 }
             }
-            Appended last = outcomes.get(outcomes.size() - 1);
+            Appended last = outcomes.getLast();
             return new AppendedBatch(
                     last.log(),
                     member,
@@ -160,7 +160,7 @@ public final class LogAnswers {
                             .toList(),
                     last.height(),
                     last.txId(),
-                    outcomes.get(0).created(),
+                    outcomes.getFirst().created(),
                     earlier.isEmpty() ? Optional.empty() : Optional.of(earlier));
         }
 

@@ -41,7 +41,7 @@ public final class LogCursor {
         isBehind = page.next() <= page.newest();
         List<LogEntry> entries = page.entries();
         if (!entries.isEmpty()) {
-            position = page.positionAfter(entries.get(entries.size() - 1));
+            position = page.positionAfter(entries.getLast());
         }
         return page;
     }

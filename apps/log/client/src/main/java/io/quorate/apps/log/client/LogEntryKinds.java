@@ -39,7 +39,7 @@ final class LogEntryKinds implements EntryKinds {
         if (entries.isEmpty()) {
             return log + (range.newest() == 0 ? " has no entries" : " has no entry after " + range.newest());
         }
-        long first = entries.get(0).index();
+        long first = entries.getFirst().index();
         return (entries.size() == 1 ? "entry " + first : "entries " + first + " to " + (first + entries.size() - 1))
                 + " of " + log + ", whose newest entry is " + range.newest();
     }

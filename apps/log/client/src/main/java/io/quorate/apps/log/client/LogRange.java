@@ -33,11 +33,11 @@ public record LogRange(String log, long oldest, long newest, List<LogEntry> entr
     public static Optional<LogRange> of(Receipt.Claim claim) {
         if (!(claim instanceof Receipt.Entries several)
                 || several.entries().size() > 2
-                || !several.entries().get(0).kind().equals(LogTables.LOGS.toString())) {
+                || !several.entries().getFirst().kind().equals(LogTables.LOGS.toString())) {
             return Optional.empty();
         }
         try {
-            String log = LogNames.require(several.entries().get(0).name());
+            String log = LogNames.require(several.entries().getFirst().name());
             Log head = LogTables.head(new ProvenTables(several), log);
             List<LogEntry> entries = several.entries().size() == 1 ? List.of() : entries(log, several);
             ByteString previous = entries.isEmpty()
@@ -53,7 +53,7 @@ public record LogRange(String log, long oldest, long newest, List<LogEntry> entr
     private static List<LogEntry> entries(String log, Receipt.Entries claim) {
         Receipt.Entry last = claim.entries().get(1);
         List<Entry> rows = rows(claim).map(LogRange::decode).toList();
-        long first = rows.isEmpty() ? 0 : rows.get(0).getIndex();
+        long first = rows.isEmpty() ? 0 : rows.getFirst().getIndex();
         if (last.value().isEmpty()
                 || first < 1
                 || !areConsecutive(rows, Entry::getIndex, first)

@@ -32,7 +32,7 @@ public final class WholeLog {
     public void add(LogRange range) {
         List<LogEntry> entries = range.entries();
         if (!range.log().equals(name)
-                || (entries.isEmpty() ? !isComplete() : entries.get(0).index() != next)) {
+                || (entries.isEmpty() ? !isComplete() : entries.getFirst().index() != next)) {
             throw new IllegalArgumentException("entry " + next + " of " + name + " is missing");
         }
         if (!range.previousHash().equals(hash)) {
@@ -41,7 +41,7 @@ public final class WholeLog {
         }
         if (!entries.isEmpty()) {
             next += entries.size();
-            hash = Bytes.of(entries.get(entries.size() - 1).hash().toBytes());
+            hash = Bytes.of(entries.getLast().hash().toBytes());
         }
     }
 

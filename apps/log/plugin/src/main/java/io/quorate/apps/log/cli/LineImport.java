@@ -154,7 +154,7 @@ final class LineImport {
         if (source.isStream()) {
             ahead.stop();
             try {
-                var unused = ended.await(GRACE_SECONDS, TimeUnit.SECONDS);
+                var _ = ended.await(GRACE_SECONDS, TimeUnit.SECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -172,8 +172,8 @@ final class LineImport {
         if (!source.isStream()) {
             text.append(isInDoubt ? ", and later lines may be" : "");
         } else if (!open.isEmpty()) {
-            long first = open.get(0).number();
-            long last = open.get(open.size() - 1).number();
+            long first = open.getFirst().number();
+            long last = open.getLast().number();
             text.append(first == last ? "; line " + first + " was" : "; lines " + first + " to " + last + " were")
                     .append(isInDoubt ? " read, with an unknown outcome" : " read, but not appended");
         } else if (ahead.isWithinLine()) {

@@ -51,8 +51,9 @@ final class LocalAppender {
         List<NewEntry> batch = firstNew(entries);
         List<Appended> outcomes;
         try {
-            outcomes =
-                    batch.isEmpty() ? List.of(append(entries.get(0), Optional.empty())) : send(batch, Optional.empty());
+            outcomes = batch.isEmpty()
+                    ? List.of(append(entries.getFirst(), Optional.empty()))
+                    : send(batch, Optional.empty());
         } catch (OperatorException e) {
             if (batch.size() <= 1 || e.isInDoubt()) {
                 throw e;
@@ -86,7 +87,7 @@ final class LocalAppender {
                 return earlier.get();
             }
         }
-        return send(List.of(entry), ifIndex).get(0);
+        return send(List.of(entry), ifIndex).getFirst();
     }
 
     private Operation call(NewEntry entry, Optional<Long> ifIndex) {

@@ -42,7 +42,7 @@ final class LogDemonstration implements Demonstration {
         long first = append(stage.node(0), "order 17 placed", "placed-" + stage.run());
         long last = append(stage.node(1), "order 17 shipped", "shipped-" + stage.run());
         DemoNode node = stage.node(2);
-        var unused = node.await(
+        var _ = node.await(
                 "reading " + LOG,
                 () -> client(node).read(LOG, last, 1, Duration.ZERO).entries().stream()
                         .findFirst());
@@ -50,8 +50,8 @@ final class LogDemonstration implements Demonstration {
                 node.prove(new AboutLog(LOG, first, Math.toIntExact(last - first + 1)), stage.genesis());
         List<LogEntry> entries = RpcClient.required(LogRange.of(proven.claim())).entries();
         stage.terminal()
-                .print("  verified offline: entries " + entries.get(0).index() + " to "
-                        + entries.get(entries.size() - 1).index() + " of " + LOG + ", signed by voting power "
+                .print("  verified offline: entries " + entries.getFirst().index() + " to "
+                        + entries.getLast().index() + " of " + LOG + ", signed by voting power "
                         + proven.signed() + " of " + proven.total());
     }
 

@@ -71,7 +71,7 @@ final class LogReading {
     /** Prints the entry that a member, by default the node's, has appended with an id. */
     void printOne(String id, Optional<String> member, Terminal terminal) throws InterruptedException {
         requireNoRange("--id");
-        var unused = OperatorException.check("--id: ", () -> LogCalls.requireId(id));
+        var _ = OperatorException.check("--id: ", () -> LogCalls.requireId(id));
         RpcClient client = node.client();
         if (verification.trust().isPresent() && member.isEmpty()) {
             throw OperatorException.usage("to verify the entry of an --id, name its writer with --writer");
@@ -155,7 +155,7 @@ final class LogReading {
                 if (e.data("oldest").isPresent()) {
                     throw OperatorException.failure(RpcClient.describe(e), e);
                 }
-                var unused = client.reasonToRetry(e); // ends the command if waiting cannot help
+                var _ = client.reasonToRetry(e); // ends the command if waiting cannot help
                 throw e;
             }
         });

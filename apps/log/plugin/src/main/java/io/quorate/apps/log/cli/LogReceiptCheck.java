@@ -52,7 +52,7 @@ final class LogReceiptCheck implements ReceiptCheck {
         if (log.isEmpty() && (from.isPresent() || to.isPresent())) {
             throw OperatorException.usage("--from and --to require --log");
         }
-        var unused = OperatorException.check("--log: ", () -> log.map(LogNames::require));
+        var _ = OperatorException.check("--log: ", () -> log.map(LogNames::require));
         from.ifPresent(index -> LogCommand.requirePositive("--from", index));
         if (to.isPresent() && to.get() < from.orElse(1L)) {
             throw OperatorException.usage("--to must be at least " + from.orElse(1L));

@@ -60,7 +60,7 @@ final class LogReceiptKind implements ReceiptKind {
             throw OperatorException.usage(id.isPresent() ? "--to requires --from" : "--writer requires --id");
         }
         if (id.isPresent()) {
-            var unused = OperatorException.check("--id: ", () -> id.map(LogCalls::requireId));
+            var _ = OperatorException.check("--id: ", () -> id.map(LogCalls::requireId));
             return new AboutLog(log.get(), Optional.empty(), 1); // only the node knows the index
         }
         long first = from.orElseThrow();

@@ -58,8 +58,8 @@ final class StartOptions {
         }
         from.ifPresent(given -> LogCommand.requirePositive("--from", given));
         last.ifPresent(given -> LogCommand.requirePositive("--last", given));
-        var unused = resumed();
-        var unusedToo = since.filter(text -> !text.equals(NOW)).map(StartOptions::millis);
+        var _ = resumed();
+        var _ = since.filter(text -> !text.equals(NOW)).map(StartOptions::millis);
     }
 
     private Optional<LogPosition> resumed() {

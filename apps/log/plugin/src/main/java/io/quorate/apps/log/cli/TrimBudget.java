@@ -107,7 +107,7 @@ record TrimBudget(RpcClient client, String member, String log, long before) {
                     sum += cost(entry, now);
                 }
             } catch (RpcErrorException e) {
-                var unused = LogClient.oldestAfter(index, e); // it has expired meanwhile, and costs nothing
+                var _ = LogClient.oldestAfter(index, e); // it has expired meanwhile, and costs nothing
             }
         }
         return sum / samples;

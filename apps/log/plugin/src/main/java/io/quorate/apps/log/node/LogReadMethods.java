@@ -82,7 +82,7 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
                     List<Entry> rows = LogTables.page(new TableReader(state), name, first, limit, PAGE_BYTES);
                     Optional<ByteString> previous = rows.isEmpty()
                             ? Optional.of(head.getHash()).filter(hash -> head.getNewest() == first - 1)
-                            : Optional.of(rows.get(0).getPreviousHash());
+                            : Optional.of(rows.getFirst().getPreviousHash());
                     return new EntryPage(
                             name,
                             rows.stream().map(LogEntry::of).toList(),
@@ -120,10 +120,10 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
             Arguments call)
             throws RpcException {
         String name = logs.of(call.caller()).fullName(log);
-        var unused = Arguments.valid("id", () -> LogCalls.requireId(id));
+        var _ = Arguments.valid("id", () -> LogCalls.requireId(id));
         String writer = member.or(logs.of(call.caller()).names()::member)
                 .orElseThrow(() -> Arguments.invalid("member", "is required, because this node has no member"));
-        var unusedToo = Arguments.valid("member", () -> Identifiers.require("the name of a member", writer));
+        var _ = Arguments.valid("member", () -> Identifiers.require("the name of a member", writer));
         return reads.read(options, call.caller(), (state, asOf) -> {
             logs.readable(state, name, Optional.empty());
             Optional<Long> index = LogTables.indexOf(new TableReader(state), name, writer, id);

@@ -70,7 +70,7 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
             throws RpcException {
         String name = logs.of(call.caller()).fullName(log);
         Bytes bytes = dataOf("data", data, dataHex);
-        var unused = Arguments.valid("id", () -> id.map(LogCalls::requireId));
+        var _ = Arguments.valid("id", () -> id.map(LogCalls::requireId));
         Operation append = Arguments.valid("ifRevision", () -> LogCalls.append(name, bytes, id, ifIndex, ifRevision));
         Signer signer = signer("log.append", call.caller(), name, ifRevision);
         boolean existed = exists(name, ifExists);
@@ -79,7 +79,7 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
             // Clients accept another index than ifIndex only from a transaction.
             Optional<Long> found = earlier.find(id.get(), bytes).filter(index -> index.equals(ifIndex.orElse(index)));
             if (found.isPresent()) {
-                return answered(counted(earlier.repeated(List.of(found.get())).get(0)));
+                return answered(counted(earlier.repeated(List.of(found.get())).getFirst()));
             }
         }
         return rpc.calls()

@@ -78,8 +78,7 @@ public final class LogHistoryCheck implements BlockCheck {
         ByteString runningHash() {
             Hash hash = entries.isEmpty()
                     ? Sha256.hash(("quorate.log.name.v1" + name).getBytes(UTF_8))
-                    : Sha256.hash(
-                            "quorate.log.entry.v1".getBytes(UTF_8), Encoding.encode(entries.get(entries.size() - 1)));
+                    : Sha256.hash("quorate.log.entry.v1".getBytes(UTF_8), Encoding.encode(entries.getLast()));
             return ByteString.copyFrom(hash.toBytes());
         }
 
@@ -100,7 +99,7 @@ public final class LogHistoryCheck implements BlockCheck {
         for (int at = 0; at < results.size(); at++) {
             Transaction transaction = block.transactions().get(at);
             List<byte[]> operations = transaction.operations();
-            if (operations.size() == 1 && Operation.isFor(LogModule.NAME, operations.get(0))) {
+            if (operations.size() == 1 && Operation.isFor(LogModule.NAME, operations.getFirst())) {
                 add(block.header(), transaction, results.get(at));
             }
         }
@@ -109,7 +108,9 @@ public final class LogHistoryCheck implements BlockCheck {
     private void add(BlockHeader block, Transaction transaction, TransactionResult result) {
         Call call = Encoding.decode(
                 Call.getDefaultInstance(),
-                Operation.envelope(transaction.operations().get(0)).getCall().toByteArray());
+                Operation.envelope(transaction.operations().getFirst())
+                        .getCall()
+                        .toByteArray());
         String name =
                 call.hasAppend() ? call.getAppend().getLog() : call.getTrim().getLog();
         String actual = outcome(result);
@@ -128,7 +129,7 @@ public final class LogHistoryCheck implements BlockCheck {
     static String outcome(TransactionResult result) {
         return result instanceof TransactionResult.Ok ok
                 ? text(Result.decode(
-                        LogProto.Result.getDefaultInstance(), ok.results().get(0)))
+                        LogProto.Result.getDefaultInstance(), ok.results().getFirst()))
                 : ((TransactionResult.Failed) result).code();
     }
 

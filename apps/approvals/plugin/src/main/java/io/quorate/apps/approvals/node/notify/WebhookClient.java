@@ -109,7 +109,7 @@ public final class WebhookClient {
             throws IOException, HttpException, InterruptedException {
         AddressRace.Winner<Socket> winner = connect(route, answered);
         Socket socket = winner.connection();
-        var unused = answered.thenAccept(inTime -> {
+        var _ = answered.thenAccept(inTime -> {
             if (!inTime) {
                 race.failed(winner.address());
             }
@@ -130,7 +130,7 @@ public final class WebhookClient {
             CompletableFuture<AddressRace.Winner<Socket>> connecting =
                     race.connect(resolver.resolve(first.getHostString(), first.getPort()), ConnectAttempt.ofSocket((int)
                             timeout.toMillis()));
-            var unused = answered.thenRun(() -> connecting.cancel(false));
+            var _ = answered.thenRun(() -> connecting.cancel(false));
             return connecting.get();
         } catch (UnknownHostException e) {
             throw route.connectFailure(e);

@@ -44,7 +44,9 @@
     <packages.phase>none</packages.phase>
     <distribution/>
     <distribution.unpacked>${maven.multiModuleProjectDirectory}/dist/target/quorate-${project.version}/quorate-${project.version}</distribution.unpacked>
-    <errorprone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.quorate -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:CheckOptionalEmptiness=true</errorprone.plugin>
+    <!-- These checks are off: no caller changes a collection that it is given, the form of a switch is a matter of style, RPC functions
+         are called by reflection, and the annotation for formats would be a further dependency. -->
+    <errorprone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MixedMutabilityReturnType:OFF -Xep:RefactorSwitch:OFF -Xep:IfChainToSwitch:OFF -Xep:ExposedPrivateType:OFF -Xep:AnnotateFormatMethod:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.quorate -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:CheckOptionalEmptiness=true</errorprone.plugin>
     <!-- The profile coverage puts its agent here. -->
     <argLine/>
     <junit.version>5.14.5</junit.version>

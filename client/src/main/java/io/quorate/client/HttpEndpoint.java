@@ -184,7 +184,7 @@ final class HttpEndpoint {
                     result.completeExceptionally(failure);
                 }
             });
-            unused = result.whenComplete((response, failure) -> outcome.cancel(false));
+            var _ = result.whenComplete((response, failure) -> outcome.cancel(false));
             if (closed.get()) {
                 abort();
                 return result;

@@ -27,6 +27,7 @@ public final class NativeLibraries {
      * Unpacks the libraries into the directory that is the only argument. The exit status is 1 if they cannot be loaded from there, as
      * on another system, with another C library than glibc, or on a file system that is mounted noexec.
      */
+    @SuppressWarnings("restricted") // class-archive enables native access
     public static void main(String[] arguments) throws IOException {
         Names names = PROCESSORS.get(System.getProperty("os.arch"));
         if (names == null || !System.getProperty("os.name").equals("Linux")) {

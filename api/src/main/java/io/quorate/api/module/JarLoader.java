@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLConnection;
 import java.net.URLStreamHandler;
@@ -121,18 +122,23 @@ final class JarLoader extends ClassLoader {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // URL.of would escape the name, and modules can see a URL's text
     protected @Nullable URL findResource(String name) {
         byte[] bytes = entries.get(name);
         try {
-            return bytes == null ? null : new URL("module", "", -1, "/" + name, serving(bytes));
+            return bytes == null ? null : URL.of(URI.create("module:/"), serving(name, bytes));
         } catch (MalformedURLException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static URLStreamHandler serving(byte[] bytes) {
+    private static URLStreamHandler serving(String name, byte[] bytes) {
         return new URLStreamHandler() {
+            // Modules can see the path, which a URI would have escaped.
+            @Override
+            protected void parseURL(URL resource, String text, int start, int limit) {
+                setURL(resource, "module", "", -1, "", null, "/" + name, null, null);
+            }
+
             @Override
             protected URLConnection openConnection(URL resource) {
                 return new URLConnection(resource) {

@@ -147,7 +147,7 @@ public final class KeyCommand implements CommandGroup {
     /** The scheme that a key of this purpose has on a chain of this scheme. */
     private static SignatureScheme scheme(KeyPurpose purpose, SchemeOption votes) {
         SignatureScheme scheme = votes.scheme();
-        if (purpose == KeyPurpose.NODE && scheme != SignatureSchemes.ed25519()) {
+        if (purpose == KeyPurpose.NODE && !scheme.equals(SignatureSchemes.ed25519())) {
             throw OperatorException.usage("node keys always use ed25519: omit --scheme");
         }
         return purpose == KeyPurpose.CONSENSUS ? scheme : scheme.newest();

@@ -89,7 +89,7 @@ final class Dialer {
     /** An address without its peer id. Unlike a {@link Multiaddr} it checks nothing, so it is cheap to make. */
     private record Site(Multiaddr.Protocol protocol, String host, int port) implements Comparable<Site> {
         private static final Comparator<Site> ORDER =
-                Comparator.comparing(Site::protocol).thenComparing(Site::host).thenComparing(Site::port);
+                Comparator.comparing(Site::protocol).thenComparing(Site::host).thenComparingInt(Site::port);
 
         Site(Multiaddr address) {
             this(address.protocol(), address.host(), address.port());

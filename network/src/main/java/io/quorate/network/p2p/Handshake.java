@@ -384,7 +384,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
 
     private static Throwable root(Throwable failure) {
         Throwable root = failure;
-        while (root.getCause() != null && root.getCause() != root) {
+        while (root.getCause() != null) {
             root = root.getCause();
         }
         return root;

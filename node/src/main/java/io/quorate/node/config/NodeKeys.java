@@ -86,15 +86,16 @@ public record NodeKeys(
         // Keys are generated only when all stored ones are accepted.
         KeyEntry operator = open(basePath, cost)
                 .loadOrGenerate(KeyPurpose.OPERATOR.id(), KeyPurpose.OPERATOR, votes.newest(), passphrase);
-        if (operator.scheme() != SignatureSchemes.ed25519() && !votes.members().contains(operator.scheme())) {
+        if (!operator.scheme().equals(SignatureSchemes.ed25519())
+                && !votes.members().contains(operator.scheme())) {
             throw OperatorException.failure(
                     "the operator key is of scheme " + operator.scheme().id() + ", which chain "
                             + config.genesis().name() + " does not accept: generate a key of "
                             + votes.newest().id());
         }
         if (config.identity().validator()
-                && operator.scheme() == SignatureSchemes.ed25519()
-                && votes.newest() != operator.scheme()) {
+                && operator.scheme().equals(SignatureSchemes.ed25519())
+                && !votes.newest().equals(operator.scheme())) {
             LoggerFactory.getLogger("quorate.node")
                     .warn(
                             "the operator key is Ed25519, so a quantum computer could sign as this member: use an operator key of {}",

@@ -113,6 +113,7 @@ public final class FairQueue<T> {
         remove(root, scope, 1, item);
     }
 
+    @SuppressWarnings("ReferenceEquality") // equal items are separate entries
     private void remove(Backlog<T> from, ResourceScope scope, int depth, T item) {
         if (depth <= scope.depth()) {
             Backlog<T> child = child(from, scope.at(depth));

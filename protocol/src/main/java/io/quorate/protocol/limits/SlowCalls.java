@@ -45,7 +45,7 @@ final class SlowCalls implements ExecutionTimer {
         return new Laps() {
             private long lapBegan = clocks.nanos().getAsLong();
 
-            /** The processor time when the lap began, or more. */
+            // The processor time when the lap began, or more.
             private long used = clocks.cpuNanos().getAsLong();
 
             @Override

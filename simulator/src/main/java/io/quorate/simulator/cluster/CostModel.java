@@ -47,6 +47,7 @@ final class CostModel {
     }
 
     /** Puts a message on a node's link, and returns when its last byte has left. */
+    @SuppressWarnings("ReferenceEquality") // a broadcast passes one object for all peers
     long send(SimulatedNode node, Message message) {
         if (last.filter(same -> same == message).isEmpty()) {
             last = Optional.of(message);

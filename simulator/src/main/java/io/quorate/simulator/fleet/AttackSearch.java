@@ -131,6 +131,7 @@ public final class AttackSearch {
     }
 
     /** Returns one of the kept plans, and the more harmful ones more often. */
+    @SuppressWarnings("DistinctVarargsChecker") // these are two draws
     private Plan kept() {
         List<Scored> kept =
                 best.getOrDefault(random.pick(PURSUED), Objects.requireNonNull(best.get(Harm.Measure.WRITE)));

@@ -75,14 +75,14 @@ final class RandomGraphs {
             exposed.add(node);
             if (random.happens(0.5)) {
                 // The node is a sentry: its validator has no other links than those to its sentries.
-                exposed.remove(member);
+                exposed.remove(/* element */ member);
                 links.add(new GraphLink(member, node));
             }
         }
         double density = random.pick(List.of(0.0, 0.2, 0.5, 0.9));
         List<Integer> connected = new ArrayList<>();
         while (!exposed.isEmpty()) {
-            int node = exposed.remove(random.below(exposed.size()));
+            int node = exposed.remove(/* index */ random.below(exposed.size()));
             if (!connected.isEmpty()) {
                 attach(node, random.pick(connected), connected, density);
             }

@@ -30,6 +30,7 @@ public record DiskDirectory(Path path, boolean readOnly) implements FileDirector
     }
 
     @Override
+    @SuppressWarnings("MustBeClosedChecker") // the mapping closes the arena
     public Mapping map(String name) throws IOException {
         try (FileChannel file = FileChannel.open(path.resolve(name), StandardOpenOption.READ)) {
             // A deleted file takes disk space while it is mapped, so the garbage collector must not decide when that

@@ -384,7 +384,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
         while (!steps.isDone()) {
             steps.step();
         }
-        if (reader != NO_READER) {
+        if (!reader.equals(NO_READER)) {
             reader.accept(new StateView(database.view(), new RetainedState(disk, List.of(), last.number()), () -> {}));
         }
         synchronized (this) {

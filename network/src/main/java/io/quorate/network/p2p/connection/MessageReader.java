@@ -30,7 +30,7 @@ public final class MessageReader {
     }
 
     /**
-     * Reads a frame that {@linkplain FrameKind#carriesMessage carries a message} or a part of one.
+     * Reads a frame that carries a message or a part of one.
      *
      * @return the encoded message that the frame completes, if any
      * @throws IllegalArgumentException if the frame is invalid

@@ -405,7 +405,7 @@ public final class Tokens {
         });
     }
 
-    /** @throws IllegalArgumentException if the token has expired */
+    /** Throws an {@link IllegalArgumentException} if the token has expired. */
     public static void checkExpiry(Token token, Instant now) {
         require(!token.isExpiredAt(now), "the expiry must be in the future: the node's time is " + now);
     }

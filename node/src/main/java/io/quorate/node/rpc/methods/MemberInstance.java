@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param prefixes under which that key may write, unless it is revoked
  */
 public record MemberInstance(PublicKey key, List<String> prefixes, boolean revoked) {
-    /** @param state may advance meanwhile */
+    /** Finds an instance in a state, which may advance meanwhile. */
     public static Optional<MemberInstance> find(ReadableState state, String name) {
         TableReader tables = new TableReader(state);
         Optional<PublicKey> latest = keyOf(tables, name);

@@ -155,7 +155,7 @@ public final class FinalityWaiters implements Observer {
         if (waiting.isEmpty()) {
             return;
         }
-        @SuppressWarnings("HashKeys") // futures are hashed by identity
+        @SuppressWarnings({"HashKeys", "UndefinedEquals"}) // futures are hashed by identity
         Map<CompletableFuture<FinalTransaction>, FinalTransaction> completed = new LinkedHashMap<>();
         for (int i = 0; i < results.size(); i++) {
             Map<Long, CompletableFuture<FinalTransaction>> futures =

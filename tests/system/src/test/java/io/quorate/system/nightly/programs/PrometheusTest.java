@@ -604,7 +604,7 @@ class PrometheusTest {
         awaitData(start, dashboard(), () -> {
             Map<String, String> put = Map.of("key", "query-" + calls[0]++, "value", "x".repeat(10_000));
             var _ = alice.client().answer("kv.put", put);
-            unused = alice.client().answer("kv.get", Map.of("key", "absent"));
+            var _ = alice.client().answer("kv.get", Map.of("key", "absent"));
             var refused = alice.client().with(Optional.of("wrong")).post(Rpc.body("chain.head", Map.of()));
         });
 

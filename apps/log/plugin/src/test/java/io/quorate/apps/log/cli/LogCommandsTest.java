@@ -30,7 +30,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URL;
+import java.net.URI;
 import java.net.URLConnection;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
@@ -399,7 +399,8 @@ class LogCommandsTest {
         proxy.createContext("/", exchange -> {
             byte[] request = exchange.getRequestBody().readAllBytes();
             byte[] answer = between.answer(Json.read(request).get("method").asText(), () -> {
-                URLConnection node = new URL(cluster.node("alice").rpcUrl()).openConnection();
+                URLConnection node =
+                        URI.create(cluster.node("alice").rpcUrl()).toURL().openConnection();
                 node.setDoOutput(true);
                 node.getOutputStream().write(request);
                 return node.getInputStream().readAllBytes();

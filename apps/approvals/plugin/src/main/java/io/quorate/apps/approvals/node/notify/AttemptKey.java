@@ -8,7 +8,7 @@ public record AttemptKey(String policy, boolean amendment, String name, int numb
     private static final Comparator<AttemptKey> ORDER = Comparator.comparing(AttemptKey::policy)
             .thenComparing(AttemptKey::amendment)
             .thenComparing(AttemptKey::name)
-            .thenComparing(AttemptKey::number);
+            .thenComparingInt(AttemptKey::number);
 
     public static AttemptKey of(AttemptSummary attempt) {
         return new AttemptKey(attempt.policy(), attempt.amendment(), attempt.name(), attempt.attempt());

@@ -7,7 +7,7 @@
   <packaging>pom</packaging>
   <description>Fetches PMD for scripts/lint. It is no module of the build.</description>
   <properties>
-    <pmd.version>7.30.0</pmd.version>
+    <pmd.version>7.28.0</pmd.version>
   </properties>
   <dependencies>
     <dependency>

@@ -26,7 +26,8 @@ class InputLinesTest {
         @Override
         public int read() {
             reader.complete(Thread.currentThread());
-            return text.charAt(at++ % text.length());
+            at++;
+            return text.charAt((at - 1) % text.length());
         }
     }
 

@@ -70,7 +70,7 @@
     <netty.version>4.2.22.Final</netty.version>
     <micrometer.version>1.18.1</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <caffeine.version>3.3.1</caffeine.version>
@@ -78,8 +78,7 @@
     <httpcore.version>5.5.1</httpcore.version>
     <jmdns.version>3.6.6</jmdns.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <!-- The newest for Jackson 2. -->
-    <json-schema.version>2.0.8</json-schema.version>
+    <json-schema.version>3.0.9</json-schema.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
   </properties>
   <dependencyManagement>
@@ -444,7 +443,7 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
+        <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
         <type>pom</type>

@@ -10,7 +10,7 @@
   <description>Hashes, keys, signature schemes, Merkle trees</description>
   <dependencies>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>

@@ -2,9 +2,6 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.cli.node.NodeRunner;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.errors.OperatorException;
@@ -20,6 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 class MainTest {
     @TempDir
@@ -174,10 +174,10 @@ class MainTest {
         JsonNode alice = RpcHarness.JSON.readTree(
                 run("key", "inspect", "--alice", "--json").out());
 
-        assertThat(alice.path("peerId").asText()).isEqualTo("12D3KooWLkec5mt8tz1sNZW8MMmFfMfwwMJbcpK9BhbET2dN2wj8");
-        assertThat(alice.path("nodePublicKey").asText()).hasSize(64);
-        assertThat(alice.path("consensusPublicKey").asText()).hasSize(64);
-        assertThat(alice.path("scheme").asText()).isEqualTo("ed25519");
+        assertThat(alice.path("peerId").asString()).isEqualTo("12D3KooWLkec5mt8tz1sNZW8MMmFfMfwwMJbcpK9BhbET2dN2wj8");
+        assertThat(alice.path("nodePublicKey").asString()).hasSize(64);
+        assertThat(alice.path("consensusPublicKey").asString()).hasSize(64);
+        assertThat(alice.path("scheme").asString()).isEqualTo("ed25519");
     }
 
     @Test
@@ -324,8 +324,8 @@ class MainTest {
         assertThat(result.status()).isNotZero();
         assertThat(result.err()).hasLineCount(1).endsWith("}\n");
         JsonNode event = new ObjectMapper().readTree(result.err());
-        assertThat(event.path("level").asText()).isEqualTo("ERROR");
-        assertThat(event.path("formattedMessage").asText()).contains(reason);
+        assertThat(event.path("level").asString()).isEqualTo("ERROR");
+        assertThat(event.path("formattedMessage").asString()).contains(reason);
     }
 
     @Test

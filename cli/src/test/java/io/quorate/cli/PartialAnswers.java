@@ -1,13 +1,13 @@
 package io.quorate.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.json.JsonForm;
 import io.quorate.api.json.JsonSchema;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Completes the answers in tests, which state only the members that matter. */
 public final class PartialAnswers {
@@ -24,7 +24,7 @@ public final class PartialAnswers {
 
     private static JsonNode complete(JsonNode value, JsonSchema schema) {
         if (schema instanceof JsonSchema.Structure structure) {
-            ObjectNode whole = value.isObject() ? value.deepCopy() : Json.object();
+            ObjectNode whole = value.isObject() ? value.asObject().deepCopy() : Json.object();
             structure.members().stream()
                     .filter(member -> member.required() || value.has(member.name()))
                     .forEach(member ->
@@ -45,11 +45,11 @@ public final class PartialAnswers {
             return LongNode.valueOf(Math.max(0, number.min()));
         }
         if (schema instanceof JsonSchema.HexBytes bytes) {
-            return TextNode.valueOf("00".repeat(Math.max(1, bytes.minBytes())));
+            return StringNode.valueOf("00".repeat(Math.max(1, bytes.minBytes())));
         }
         if (schema instanceof JsonSchema.Choice choice) {
-            return TextNode.valueOf(choice.words().get(0));
+            return StringNode.valueOf(choice.words().get(0));
         }
-        return schema.equals(JsonSchema.FLAG) ? BooleanNode.FALSE : TextNode.valueOf("");
+        return schema.equals(JsonSchema.FLAG) ? BooleanNode.FALSE : StringNode.valueOf("");
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.chain.module.Table;
@@ -8,6 +7,7 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Says what a receipt is asked for. An application adds implementations for the receipts that it defines. */
 public interface About {

@@ -1,12 +1,5 @@
 package io.quorate.client;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.application.ApplicationLibrary;
 import io.quorate.api.application.Applications;
 import io.quorate.api.json.UntrustedJson;
@@ -28,6 +21,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One call, with failover between nodes under a single deadline (consistency.md, Clients). Used once. Its steps
@@ -116,7 +116,7 @@ final class FailoverCall {
 
     private record Reply(HttpEndpoint node, JsonNode result) {
         String status() {
-            return result.path("status").asText();
+            return result.path("status").asString("");
         }
 
         int rank() {
@@ -276,7 +276,7 @@ final class FailoverCall {
         }
 
         private void identified(JsonNode identity) {
-            identity.optional("member").ifPresent(member -> session.noteMember(node, member.asText()));
+            identity.optional("member").ifPresent(member -> session.noteMember(node, member.asString("")));
             probe();
         }
 
@@ -416,7 +416,7 @@ final class FailoverCall {
         return correction.isEmpty()
                 && session.reported().needed()
                         > Math.max(
-                                session.required(), parameters.path("minHeight").asLong());
+                                session.required(), parameters.path("minHeight").asLong(0));
     }
 
     /** A stale node would accept a write and never finalize it, and would report an old head. A read detects this. */
@@ -463,9 +463,9 @@ final class FailoverCall {
         ObjectNode read = given.deepCopy();
         long height =
                 Math.max(session.required(), correction.map(Correction::height).orElseGet(session.reported()::needed));
-        String label = read.path("consistency").asText(level.label());
+        String label = read.path("consistency").asString(level.label());
         if (!label.equals(Consistency.STALE.label())
-                && height > read.path("minHeight").asLong()) {
+                && height > read.path("minHeight").asLong(0)) {
             read.put("minHeight", height);
         }
         return read.put("consistency", label);
@@ -496,7 +496,7 @@ final class FailoverCall {
         CompletableFuture<HttpEndpoint.Response> posted;
         try {
             posted = node.post(MAPPER.writeValueAsBytes(call), query, until(end), executor);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             fail(e);
             return;
         }
@@ -536,16 +536,16 @@ final class FailoverCall {
         session.answered();
         requireSupported(answer);
         JsonNode error = answer.path("error");
-        boolean isMismatch = error.path("code").asInt() == RpcErrorException.CHAIN_MISMATCH;
+        boolean isMismatch = error.path("code").asInt(0) == RpcErrorException.CHAIN_MISMATCH;
         for (JsonPointer pointer : CHAIN_ID_POINTERS) {
-            String chain = answer.at(pointer).asText();
+            String chain = answer.at(pointer).asString("");
             if (!isMismatch && CHAIN_ID.matcher(chain).matches()) {
                 session.answeredFrom(chain);
             }
         }
         if (error.isObject()) {
             throw new RpcErrorException(
-                    error.path("code").asInt(), error.path("message").asText("unknown error"), error.path("data"));
+                    error.path("code").asInt(0), error.path("message").asString("unknown error"), error.path("data"));
         }
         if (!isBatch) {
             return answer.path("result");
@@ -581,15 +581,15 @@ final class FailoverCall {
         correction.ifPresent(found -> reported.correct(found.height(), found.beganNanos()));
         if (kind != MethodKind.QUERY) {
 
-            reported.add(Math.max(heightOfRead(answer), answer.path("height").asLong()));
+            reported.add(Math.max(heightOfRead(answer), answer.path("height").asLong(0)));
 
             answer.path("results")
-                    .forEach(vote -> reported.add(vote.path("height").asLong()));
+                    .forEach(vote -> reported.add(vote.path("height").asLong(0)));
         }
     }
 
     private static long heightOfRead(JsonNode answer) {
-        return answer.path("asOf").path("height").asLong();
+        return answer.path("asOf").path("height").asLong(0);
     }
 
     private static Duration until(long nanos) {
@@ -603,7 +603,7 @@ final class FailoverCall {
             if (first.has("result") || first.path("error").isObject()) {
                 return answer;
             }
-        } catch (IOException e) {
+        } catch (JacksonException | IOException e) {
             // reported below with the received text
         }
         String text = new String(body, StandardCharsets.UTF_8).strip();

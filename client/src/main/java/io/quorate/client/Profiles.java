@@ -1,8 +1,5 @@
 package io.quorate.client;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.quorate.api.http.TrustedNetwork;
 import io.quorate.api.settings.WrittenPath;
 import io.quorate.api.text.Nearest;
@@ -16,6 +13,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.toml.TomlMapper;
 
 /**
  * The content of the file {@code client.toml} (profiles.md, The file).
@@ -85,7 +85,7 @@ public record Profiles(Optional<String> defaultName, SortedMap<String, SortedMap
     private static JsonNode tree(Path file) throws IOException {
         try {
             return new TomlMapper().readTree(TextFile.read(file, MAX_BYTES));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalArgumentException(file + " is not valid TOML: " + Syntax.problem(e));
         }
     }
@@ -97,7 +97,7 @@ public record Profiles(Optional<String> defaultName, SortedMap<String, SortedMap
                 if (!value.isBoolean()) {
                     throw new IllegalArgumentException(profile + ": " + key + " must be true or false, without quotes");
                 }
-                settings.put(key, value.asText());
+                settings.put(key, value.asString());
                 return;
             }
             List<JsonNode> items = key.equals("rpc") && value.isArray() && !value.isEmpty()
@@ -110,10 +110,10 @@ public record Profiles(Optional<String> defaultName, SortedMap<String, SortedMap
     }
 
     private static String text(String origin, JsonNode value) {
-        if (!value.isTextual() || !isValid(value.asText())) {
+        if (!value.isString() || !isValid(value.asString())) {
             throw new IllegalArgumentException(origin + " must be one line of text in quotes, and not empty");
         }
-        return value.asText();
+        return value.asString();
     }
 
     /** Whether a text can be the value of a setting. */

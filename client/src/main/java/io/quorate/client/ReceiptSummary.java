@@ -1,8 +1,5 @@
 package io.quorate.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.application.EntryKinds;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
@@ -26,6 +23,9 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Describes in one line what a receipt proves. */
 public final class ReceiptSummary {

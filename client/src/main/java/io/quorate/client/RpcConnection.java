@@ -1,7 +1,5 @@
 package io.quorate.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.http.HostText;
 import io.quorate.api.http.TrustedNetwork;
 import io.quorate.api.rpc.MethodKind;
@@ -19,6 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A JSON-RPC 2.0 connection over HTTP to one node at a time. Responses are not verified. A response longer than {@link

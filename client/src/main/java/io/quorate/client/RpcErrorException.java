@@ -1,9 +1,9 @@
 package io.quorate.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /** The node answered a call with an error. */
 public final class RpcErrorException extends Exception {
@@ -47,7 +47,7 @@ public final class RpcErrorException extends Exception {
 
     /** A field of the error's data, such as {@code code} or {@code txId}, as text. */
     public Optional<String> data(String member) {
-        return data.hasNonNull(member) ? Optional.of(data.get(member).asText()) : Optional.empty();
+        return data.path(member).asStringOpt();
     }
 
     /**
@@ -63,7 +63,9 @@ public final class RpcErrorException extends Exception {
      */
     public Optional<Duration> retryAfter() {
         JsonNode millis = data.path("retryAfterMillis");
-        return millis.isIntegralNumber() ? Optional.of(Duration.ofMillis(millis.longValue())) : Optional.empty();
+        return millis.isIntegralNumber() && millis.canConvertToLong()
+                ? Optional.of(Duration.ofMillis(millis.longValue()))
+                : Optional.empty();
     }
 
     /**
@@ -98,7 +100,7 @@ public final class RpcErrorException extends Exception {
 
     /** Whether the node has refused only because it is catching up. See consistency.md, A node that lags. */
     boolean isLagging() {
-        return data.path("lagging").booleanValue();
+        return data.path("lagging").booleanValue(false);
     }
 
     /** Whether the node says that it has sent no transaction. */

@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
@@ -21,6 +20,7 @@ import io.quorate.protocol.types.ModuleSpec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A module whose settings have bytes in every kind of field. */
 final class BytesSettings {

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.modules.values.KvCalls;
@@ -39,6 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** consistency.md, Clients: against nodes that answer by a script. */
 @Timeout(120)
@@ -72,7 +72,7 @@ class FailoverTest {
         List<JsonNode> calls = new CopyOnWriteArrayList<>();
         String url = serve(call -> {
             String answer = answers[Math.min(calls.size(), answers.length - 1)];
-            if (!call.path("method").asText().equals("chain.upgrade")) {
+            if (!call.path("method").asString().equals("chain.upgrade")) {
                 calls.add(call.path("params"));
             } else if (!answer.equals(STALE)) {
                 answer = "'result':{}";
@@ -170,7 +170,7 @@ class FailoverTest {
         client.with(Consistency.STALE).get("k");
 
         assertThat(second.calls())
-                .extracting(call -> call.path("consistency").asText() + " "
+                .extracting(call -> call.path("consistency").asString() + " "
                         + call.path("minHeight").asLong())
                 .containsExactly("bounded 7", "linearizable 9", "stale 0");
         assertThat(first.calls())
@@ -278,7 +278,7 @@ class FailoverTest {
                 QuorateClient.at(node(DROP).url(), node(status("PENDING")).url(), last.url());
 
         assertThat(client.submit(transaction, Duration.ofSeconds(30))).isInstanceOf(Submission.Final.class);
-        assertThat(last.calls().get(0).path("transaction").asText())
+        assertThat(last.calls().get(0).path("transaction").asString())
                 .isEqualTo(HexFormat.of().formatHex(transaction.bytes()));
     }
 
@@ -386,8 +386,8 @@ class FailoverTest {
     void aNodeOfAnOverloadedChainIsNotProbedBeforeEachWrite() throws Exception {
         List<String> methods = new CopyOnWriteArrayList<>();
         String url = serve(call -> {
-            methods.add(call.path("method").asText());
-            return call.path("method").asText().equals("tx.submit") ? OVERLOADED_CHAIN : executed();
+            methods.add(call.path("method").asString());
+            return call.path("method").asString().equals("tx.submit") ? OVERLOADED_CHAIN : executed();
         });
         Session session = new Session(
                 List.of(new RpcConnection.Node(url, Optional.empty()), new RpcConnection.Node(DOWN, Optional.empty())),
@@ -441,7 +441,7 @@ class FailoverTest {
 
     @Test
     void aNodeThatIsSkippedCannotLowerTheHeight() throws Exception {
-        String lying = serve(call -> call.at("/params/consistency").asText().equals("linearizable")
+        String lying = serve(call -> call.at("/params/consistency").asString().equals("linearizable")
                 ? "'result':{'asOf':{'height':1}}"
                 : STALE);
         Scripted honest = node(VALUE);
@@ -515,7 +515,7 @@ class FailoverTest {
     void aNodeThatHasJustFinalizedIsNotProbedBeforeASubmissionThatWaits() throws Exception {
         List<String> methods = new CopyOnWriteArrayList<>();
         String url = serve(call -> {
-            methods.add(call.path("method").asText());
+            methods.add(call.path("method").asString());
             return executed();
         });
         AtomicLong nanos = new AtomicLong();

@@ -3,8 +3,6 @@ package io.quorate.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.Empty;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.json.Json;
@@ -35,6 +33,8 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests how the client handles valid and malformed responses of a node. */
 class QuorateClientTest {
@@ -105,7 +105,7 @@ class QuorateClientTest {
             assertThat(submission.height()).isEqualTo(new Height(7));
             assertThat(((TransactionResult.Ok) submission.result()).results()).hasSize(1);
         });
-        assertThat(calls.get(0).path("method").asText()).isEqualTo("tx.submit");
+        assertThat(calls.get(0).path("method").asString()).isEqualTo("tx.submit");
         assertThat(calls.get(0).path("params").path("waitMillis").asInt()).isEqualTo(3_000);
         answers("{\"id\":\"" + transaction.id() + "\",\"status\":\"PENDING\"}");
         assertThat(client().submit(transaction, Duration.ZERO)).isEqualTo(new Submission.Pending(transaction.id()));
@@ -120,8 +120,8 @@ class QuorateClientTest {
         assertThat(client().await(id, Optional.empty(), Duration.ofSeconds(20)))
                 .isEqualTo(new Submission.Final(
                         id, new Height(9), new TransactionResult.Failed(id, 1, "kv", "NOT_FOUND", new byte[] {2})));
-        assertThat(calls.get(0).path("method").asText()).isEqualTo("tx.wait");
-        assertThat(calls.get(0).path("params").path("id").asText()).isEqualTo(id.toString());
+        assertThat(calls.get(0).path("method").asString()).isEqualTo("tx.wait");
+        assertThat(calls.get(0).path("params").path("id").asString()).isEqualTo(id.toString());
         assertThat(calls.get(0).path("params").path("timeoutMillis").asInt()).isEqualTo(20_000);
         answers("{\"id\":\"" + id + "\",\"status\":\"PENDING\"}");
         assertThat(client().await(id, Optional.empty(), Duration.ZERO)).isEqualTo(new Submission.Pending(id));
@@ -264,7 +264,7 @@ class QuorateClientTest {
         String url = client().connection().url().toString();
 
         assertThat(QuorateClient.at(url, url).chain()).isEqualTo(chain.genesis.chain());
-        assertThat(calls).extracting(call -> call.path("method").asText()).containsExactly("chain.head");
+        assertThat(calls).extracting(call -> call.path("method").asString()).containsExactly("chain.head");
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.quorate.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import io.quorate.api.application.Applications;
 import io.quorate.api.text.Quoted;
@@ -34,6 +33,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.ObjectMapper;
 
 /** User-chosen topics, keys, values and messages cannot make a statement ambiguous. */
 class ReceiptSummaryTest {

@@ -6,7 +6,6 @@ import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.quorate.api.application.Applications;
 import io.quorate.api.genesis.GenesisFormat;
@@ -49,6 +48,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A chain without randomness, whose receipts become test vectors. */
 final class VectorChain {

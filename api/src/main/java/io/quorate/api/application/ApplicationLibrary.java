@@ -1,6 +1,5 @@
 package io.quorate.api.application;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Message;
 import io.quorate.api.rpc.CallMeaning;
 import io.quorate.api.rpc.MethodKind;
@@ -9,6 +8,7 @@ import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What nodes, commands and clients all need of an application, to read genesis files, blocks and receipts.

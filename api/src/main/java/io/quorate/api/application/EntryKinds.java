@@ -1,11 +1,11 @@
 package io.quorate.api.application;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.protocol.receipt.EntryNames;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Receipt;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Kinds of entries that an application defines for receipts: where they are in the state, and what they mean. Each

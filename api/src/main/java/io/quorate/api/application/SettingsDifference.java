@@ -1,6 +1,5 @@
 package io.quorate.api.application;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One difference between two versions of a module's settings, in their JSON form. Do not modify the JSON values.
@@ -58,7 +58,7 @@ public record SettingsDifference(
         }
         for (JsonNode element : value) {
             JsonNode name = element.isObject() ? element.path("name") : element;
-            if (!name.isTextual() || parts.put(name.textValue(), element) != null) {
+            if (!name.isString() || parts.put(name.stringValue(), element) != null) {
                 return Optional.empty();
             }
         }
@@ -92,6 +92,6 @@ public record SettingsDifference(
     }
 
     private static String shown(JsonNode value) {
-        return value.isTextual() && !value.textValue().isEmpty() ? value.textValue() : value.toString();
+        return value.isString() && !value.stringValue().isEmpty() ? value.stringValue() : value.toString();
     }
 }

@@ -1,9 +1,5 @@
 package io.quorate.api.genesis;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.application.Applications;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
@@ -21,6 +17,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Reads and writes genesis files, which specify a chain: see encodings.md, Genesis. */
 public final class GenesisFormat {
@@ -64,7 +64,7 @@ public final class GenesisFormat {
         GenesisJson content = GenesisJson.of(
                 genesis,
                 duration -> duration.toMillis() + "ms",
-                spec -> TextNode.valueOf(
+                spec -> StringNode.valueOf(
                         HexFormat.of().formatHex(spec.settings().toByteArray())));
         return Json.of(content).toString().getBytes(StandardCharsets.US_ASCII);
     }
@@ -89,7 +89,7 @@ public final class GenesisFormat {
         ObjectNode tree = (ObjectNode) Json.read(file);
         List<String> members = new ArrayList<>();
         tree.path("validators")
-                .forEach(member -> members.add(member.path("name").asText()));
+                .forEach(member -> members.add(member.path("name").asString()));
         List<ModuleSpec> defaults = Applications.modules().specs();
         ArrayNode modules = tree.putArray("modules");
         for (ModuleSpec spec : Applications.developmentModules(members)) {

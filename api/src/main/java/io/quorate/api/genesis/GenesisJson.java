@@ -1,6 +1,5 @@
 package io.quorate.api.genesis;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.chain.Chain;
@@ -23,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /** The content of a genesis file. Keys stay text here, so that {@link GenesisReader} can say what is wrong with one. */
 record GenesisJson(

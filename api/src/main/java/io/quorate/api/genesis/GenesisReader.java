@@ -1,6 +1,5 @@
 package io.quorate.api.genesis;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.api.application.ApplicationLibrary;
@@ -51,6 +50,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /** Checks the values of one genesis file, and collects all problems. A bad value is replaced by a placeholder. */
 final class GenesisReader {
@@ -85,7 +85,7 @@ final class GenesisReader {
         try {
             JsonNode tree = Json.read(bytes);
             if (tree.isObject()
-                    && !GenesisJson.FORMAT.equals(tree.path("format").textValue())) {
+                    && !GenesisJson.FORMAT.equals(tree.path("format").asString(""))) {
                 throw new IllegalArgumentException("unsupported format, expected \"" + GenesisJson.FORMAT
                         + "\": create a new file with quorate genesis new");
             }

@@ -1,13 +1,5 @@
 package io.quorate.api.json;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.text.Nearest;
 import io.quorate.api.text.PrintableText;
 import io.quorate.api.text.QuotedName;
@@ -18,6 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Converts between JSON and records whose components have the annotation {@link Doc}. Thread-safe. */
 public final class Json {
@@ -29,7 +28,6 @@ public final class Json {
                         .maxNestingDepth(100)
                         .maxNumberLength(64)
                         .build()))
-                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .build();
     }
 
@@ -75,7 +73,7 @@ public final class Json {
         TextFile.requireNoMark(document);
         try {
             return UntrustedJson.read(Lazy.MAPPER, document);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalArgumentException("invalid JSON: " + Syntax.problem(e), e);
         } catch (IOException e) {
             throw new IllegalArgumentException("invalid JSON: it is not UTF-8", e);

@@ -1,11 +1,5 @@
 package io.quorate.api.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
@@ -23,6 +17,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Converts the values of a Java type to JSON and back, and describes them by a schema:
@@ -185,8 +185,8 @@ public record JsonForm(JsonSchema schema, Writer writer, Function<JsonNode, Obje
     private static JsonForm bytes(Values values, Function<Object, byte[]> toBytes, Function<byte[], Object> fromBytes) {
         return plain(
                 new JsonSchema.HexBytes(minLength(values), maxLength(values, Integer.MAX_VALUE)),
-                value -> TextNode.valueOf(HexFormat.of().formatHex(toBytes.apply(value))),
-                json -> fromBytes.apply(HexFormat.of().parseHex(json.textValue())));
+                value -> StringNode.valueOf(HexFormat.of().formatHex(toBytes.apply(value))),
+                json -> fromBytes.apply(HexFormat.of().parseHex(json.stringValue())));
     }
 
     private static JsonForm constants(Object[] constants, Function<Object, String> name) {
@@ -194,12 +194,12 @@ public record JsonForm(JsonSchema schema, Writer writer, Function<JsonNode, Obje
                 new JsonSchema.Choice(Stream.of(constants).map(name).toList());
         return plain(
                 schema,
-                value -> TextNode.valueOf(name.apply(value)),
-                json -> constants[schema.words().indexOf(json.textValue())]);
+                value -> StringNode.valueOf(name.apply(value)),
+                json -> constants[schema.words().indexOf(json.stringValue())]);
     }
 
     private static JsonForm text(JsonSchema schema, Function<String, Object> reader) {
-        return plain(schema, value -> TextNode.valueOf(value.toString()), json -> reader.apply(json.textValue()));
+        return plain(schema, value -> StringNode.valueOf(value.toString()), json -> reader.apply(json.stringValue()));
     }
 
     private static Object toInt(JsonNode number) {

@@ -1,13 +1,13 @@
 package io.quorate.api.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.protocol.types.Bytes;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The member of a JSON object for a component of a record, or for a parameter of a function. An {@code Optional} one
@@ -72,7 +72,7 @@ public record JsonMember(Parameter parameter, JsonForm form, boolean optional, O
                 Optional.of(json.path(parameter.name())).filter(value -> !value.isMissingNode() && !value.isNull());
         if (given.isEmpty() && text.isPresent()) {
             Optional<Bytes> bytes =
-                    json.optional(text.get()).map(JsonNode::textValue).map(Bytes::ofText);
+                    json.optional(text.get()).flatMap(JsonNode::stringValueOpt).map(Bytes::ofText);
             return optional ? bytes : bytes.orElseThrow(() -> new IllegalArgumentException("is missing"));
         }
         return optional

@@ -1,8 +1,5 @@
 package io.quorate.api.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.text.QuotedName;
 import io.quorate.chain.module.Encoding;
 import java.util.HexFormat;
@@ -10,6 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The type of a JSON value. It produces the JSON schema for the documentation and validates received values. Immutable.
@@ -74,10 +74,10 @@ public sealed interface JsonSchema {
 
         @Override
         public Optional<Mismatch> problem(JsonNode value) {
-            if (!value.isTextual()) {
+            if (!value.isString()) {
                 return Mismatch.of("must be a string");
             }
-            String text = value.textValue();
+            String text = value.stringValue();
             int characters = text.codePointCount(0, text.length());
             if (characters > max) {
                 return Mismatch.of("must have at most " + max + " characters");
@@ -133,7 +133,7 @@ public sealed interface JsonSchema {
 
         @Override
         public Optional<Mismatch> problem(JsonNode value) {
-            String text = value.isTextual() ? value.textValue() : "0";
+            String text = value.isString() ? value.stringValue() : "0";
             if (text.length() % 2 != 0 || !isHex(text)) {
                 return Mismatch.of("must be a string of hexadecimal digits, two per byte, without 0x");
             }
@@ -175,7 +175,7 @@ public sealed interface JsonSchema {
 
         @Override
         public Optional<Mismatch> problem(JsonNode value) {
-            return value.isTextual() && words.contains(value.textValue())
+            return value.isString() && words.contains(value.stringValue())
                     ? Optional.empty()
                     : Mismatch.of("must be one of "
                             + words.stream().map(word -> '"' + word + '"').collect(Collectors.joining(", ")));

@@ -1,10 +1,10 @@
 package io.quorate.api.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * A parameter of a method, or a member of an object.
@@ -20,7 +20,7 @@ public record Parameter(
         return jsonSchema instanceof JsonSchema.IntegerRange
                 ? fallback.filter(text -> text.matches("-?[0-9]{1,18}"))
                         .map(number -> LongNode.valueOf(Long.parseLong(number)))
-                : fallback.map(TextNode::valueOf);
+                : fallback.map(StringNode::valueOf);
     }
 
     /** The OpenRPC content descriptor. */

@@ -1,13 +1,13 @@
 package io.quorate.api.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Parses untrusted JSON. By default Jackson keeps the member names of all documents in one table, and a document with
@@ -21,17 +21,17 @@ public final class UntrustedJson {
         return JsonFactory.builder()
                 .streamReadConstraints(limits)
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+                .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
                 .build();
     }
 
     /**
      * Parses one document; an empty one gives a missing node.
      *
-     * @throws com.fasterxml.jackson.core.JsonProcessingException if it is malformed or exceeds a limit
-     * @throws IOException of another kind if it is not UTF-8
+     * @throws tools.jackson.core.JacksonException if it is malformed or exceeds a limit
+     * @throws CharacterCodingException if it is not UTF-8
      */
-    public static JsonNode read(ObjectMapper mapper, byte[] document) throws IOException {
+    public static JsonNode read(ObjectMapper mapper, byte[] document) throws CharacterCodingException {
         // Jackson's parser of bytes does not work without the table.
         String text = new String(document, StandardCharsets.UTF_8);
         if (text.indexOf('\uFFFD') >= 0) {

@@ -1,8 +1,5 @@
 package io.quorate.api.module;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.BytesValue;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -15,6 +12,9 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Converts the bytes in a message's JSON between hex and Base64, which is all that Protobuf's library reads and writes.
@@ -30,7 +30,7 @@ final class BytesFields {
 
     /** A copy of the library's output, with bytes in hex. */
     static JsonNode toHex(Descriptor type, JsonNode json) {
-        return new BytesFields(text -> TextNode.valueOf(
+        return new BytesFields(text -> StringNode.valueOf(
                         HexFormat.of().formatHex(Base64.getDecoder().decode(text))))
                 .message(type, json);
     }
@@ -39,7 +39,7 @@ final class BytesFields {
     static JsonNode toText(Descriptor type, JsonNode json) {
         return new BytesFields(hex -> Utf8Text.of(Bytes.of(HexFormat.of().parseHex(hex)))
                         .filter(text -> !CONTROL.matcher(text).find())
-                        .<JsonNode>map(TextNode::valueOf)
+                        .<JsonNode>map(StringNode::valueOf)
                         .orElseGet(() -> Json.object().put("hex", hex)))
                 .message(type, json);
     }
@@ -50,7 +50,7 @@ final class BytesFields {
      * @throws IllegalArgumentException with the field's name, if its bytes are not in hex
      */
     static JsonNode toBase64(Descriptor type, JsonNode json) {
-        return new BytesFields(text -> TextNode.valueOf(
+        return new BytesFields(text -> StringNode.valueOf(
                         Base64.getEncoder().encodeToString(HexFormat.of().parseHex(text))))
                 .message(type, json);
     }
@@ -99,11 +99,11 @@ final class BytesFields {
 
     private JsonNode bytes(String name, JsonNode json) {
         // The library would also read a number, or an array of one string, as Base64.
-        if (!json.isTextual()) {
+        if (!json.isString()) {
             throw new IllegalArgumentException(name + " must be a string");
         }
         try {
-            return conversion.apply(json.textValue());
+            return conversion.apply(json.stringValue());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(name + " must be hexadecimal digits, two per byte, without 0x", e);
         }

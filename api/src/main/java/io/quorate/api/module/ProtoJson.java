@@ -1,8 +1,5 @@
 package io.quorate.api.module;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -26,6 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Protobuf's JSON mapping, with names in lowerCamelCase and 64-bit numbers as strings, except that bytes are in hex
@@ -133,7 +133,7 @@ public final class ProtoJson {
     }
 
     private static JsonNode encoded(Message message) {
-        return TextNode.valueOf(HexFormat.of().formatHex(Encoding.encode(message)));
+        return StringNode.valueOf(HexFormat.of().formatHex(Encoding.encode(message)));
     }
 
     /** Writes an encoded message as {@link #bounded} does; empty if it is not of the prototype's type. That includes
@@ -157,7 +157,7 @@ public final class ProtoJson {
         } catch (IllegalArgumentException e) {
             json = Optional.empty();
         }
-        return json.orElseGet(() -> TextNode.valueOf(HexFormat.of().formatHex(result)));
+        return json.orElseGet(() -> StringNode.valueOf(HexFormat.of().formatHex(result)));
     }
 
     /** The names of a type's fields, such as <code>{put: {key, value}, delete: {key}}</code>. */

@@ -1,7 +1,5 @@
 package io.quorate.api.receipt;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
@@ -21,6 +19,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Decodes the calls and results of one transaction with the schemas of their modules. What does not fit them
@@ -113,16 +113,16 @@ public final class CallDecoder {
     }
 
     private JsonNode json(Optional<Message> prototype, ByteString encoded) {
-        JsonNode hex = TextNode.valueOf(HexFormat.of().formatHex(encoded.toByteArray()));
+        JsonNode hex = StringNode.valueOf(HexFormat.of().formatHex(encoded.toByteArray()));
         Optional<Message> message = prototype.flatMap(type -> parse(type, encoded));
         if (message.isEmpty() || charactersLeft <= 0) {
             return hex;
         }
         JsonNode json = ProtoJson.bounded(message.get());
         // If the printer gave up, it may have done all the work that is allowed.
-        boolean gaveUp = json.isTextual()
+        boolean gaveUp = json.isString()
                 && !encoded.isEmpty()
-                && json.textValue().equals(HexFormat.of().formatHex(Encoding.encode(message.get())));
+                && json.stringValue().equals(HexFormat.of().formatHex(Encoding.encode(message.get())));
         if (showsText && json.isObject()) {
             json = ProtoJson.withText(message.get(), json);
         }

@@ -1,6 +1,5 @@
 package io.quorate.api.rpc;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.crypto.hash.Hash;
@@ -24,6 +23,7 @@ import io.quorate.protocol.types.VotingPower;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The results of the methods {@code chain.*}. */
 public final class ChainAnswers {

@@ -1,6 +1,5 @@
 package io.quorate.api.rpc;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.chain.staking.ValidatorAccount;
@@ -21,6 +20,7 @@ import io.quorate.protocol.types.VotingPower;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The results of the methods {@code consensus.*}. */
 public final class ConsensusAnswers {

@@ -1,6 +1,5 @@
 package io.quorate.api.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.crypto.hash.Hash;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The results of the methods {@code proposal.*}, {@code chain.parameters} and {@code chain.upgrade}. */
 public final class GovernanceAnswers {

@@ -1,6 +1,5 @@
 package io.quorate.api.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Doc;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.types.BlockTime;
@@ -12,6 +11,7 @@ import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VotingPower;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** The results of the methods {@code tx.list}, {@code tx.inspect} and {@code tx.pending}. None of them is proven. */
 public final class HistoryJson {

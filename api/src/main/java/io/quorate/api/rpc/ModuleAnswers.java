@@ -1,12 +1,12 @@
 package io.quorate.api.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Doc;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** The results of the methods {@code module.*}. */
 public final class ModuleAnswers {

@@ -1,14 +1,14 @@
 package io.quorate.api.text;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonProcessingException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.TokenStreamLocation;
 
 /** Formats a parser's syntax errors for display. */
 public final class Syntax {
     private Syntax() {}
 
     /** The error in one printable line, without the parser's references to its own settings. */
-    public static String reason(JsonProcessingException e) {
+    public static String reason(JacksonException e) {
         return PrintableText.of(e.getOriginalMessage()
                 .lines()
                 .findFirst()
@@ -19,9 +19,9 @@ public final class Syntax {
     }
 
     /** The {@link #reason}, with its position. */
-    public static String problem(JsonProcessingException e) {
+    public static String problem(JacksonException e) {
         String what = reason(e);
-        JsonLocation location = e.getLocation();
+        TokenStreamLocation location = e.getLocation();
         return location == null
                 ? what
                 : what + " (line " + location.getLineNr() + ", column " + location.getColumnNr() + ")";

@@ -3,7 +3,6 @@ package io.quorate.api.module;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Any;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Field;
@@ -24,6 +23,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class ProtoJsonTest {
     private static JsonNode read(String text) {
@@ -95,7 +95,7 @@ class ProtoJsonTest {
         JsonNode json = ProtoJson.ofResult(schemas, Result.of("m", result).encode());
 
         assertThat(json.toString().length()).isLessThan(1 << 20);
-        assertThat(json.textValue()).isEqualTo(HexFormat.of().formatHex(result.toByteArray()));
+        assertThat(json.stringValue()).isEqualTo(HexFormat.of().formatHex(result.toByteArray()));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.quorate.cli.audit;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers.EncodedProof;
 import io.quorate.cli.rpc.RpcClient;
@@ -13,6 +12,7 @@ import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Height;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The receipt of a block: a file with the result of {@code chain.proof}, as JSON (receipts.md). */
 final class BlockReceipt {

@@ -1,7 +1,5 @@
 package io.quorate.cli.audit;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.text.Durations;
 import io.quorate.chain.slashing.RecordedEvidence;
@@ -47,6 +45,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate forensics}: compares the stores of several nodes, by reading their disks or calling their RPC. */
 @Command(

@@ -1,6 +1,5 @@
 package io.quorate.cli.audit;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.text.Durations;
 import io.quorate.api.text.PrintableText;
@@ -29,6 +28,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code quorate gate}: waits for the outcome that a {@link GateCondition} names, and reports it in the exit status.
@@ -139,7 +139,7 @@ public final class GateCommand implements Callable<Integer> {
      */
     public int report(ObjectNode answer, Consumer<Terminal> details) {
         if (!node.printed(answer, terminal)) {
-            terminal.show(answer.required("verdict").asText());
+            terminal.show(answer.required("verdict").asString());
             details.accept(terminal);
         }
         if (answer.required("timedOut").asBoolean()) {

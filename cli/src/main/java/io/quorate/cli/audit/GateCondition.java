@@ -1,10 +1,10 @@
 package io.quorate.cli.audit;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.cli.options.ExtendedCommand;
 import io.quorate.cli.options.ReceiptTrust;
 import java.time.Duration;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Something of an application that {@code quorate gate} waits for, as a part of an {@link ExtendedCommand}. */
 public interface GateCondition {

@@ -1,6 +1,5 @@
 package io.quorate.cli.audit;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers.BlockPage;
 import io.quorate.api.rpc.ChainAnswers.Certificates;
@@ -37,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads a running node's chain and certificates for forensics, over RPC. The node may be Byzantine: responses that are

@@ -1,6 +1,5 @@
 package io.quorate.cli.audit;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.options.ExtendedCommand;
 import io.quorate.cli.terminal.Terminal;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What an application adds to {@code quorate verify}, as a part of an {@link ExtendedCommand}. The methods are called

@@ -1,6 +1,5 @@
 package io.quorate.cli.audit;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.ModuleSchemas;
@@ -19,6 +18,7 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Prints what {@code quorate verify} found out about a receipt. Of a refused one it prints no content. */
 public record ReceiptReport(
@@ -85,8 +85,8 @@ public record ReceiptReport(
         for (int index = 0; index < calls.size(); index++) {
             ObjectNode call = calls.get(index);
             String name = hasUnknownModule(call)
-                    ? "(unknown module " + Quoted.of(call.path("module").asText()) + ")"
-                    : call.path("name").asText();
+                    ? "(unknown module " + Quoted.of(call.path("module").asString()) + ")"
+                    : call.path("name").asString();
             terminal.print(FIELDS.row("call " + (index + 1), name + " " + Json.printable(call.path("call"))));
             if (call.has("result")) {
                 terminal.print(FIELDS.row("  result", Json.printable(call.path("result"))));
@@ -104,7 +104,8 @@ public record ReceiptReport(
     }
 
     private boolean hasUnknownModule(ObjectNode call) {
-        return call.has("module") && schemas.find(call.path("module").asText()).isEmpty();
+        return call.has("module")
+                && schemas.find(call.path("module").asString()).isEmpty();
     }
 
     /** Prints what the proof relies on. */

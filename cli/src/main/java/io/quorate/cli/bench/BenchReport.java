@@ -1,7 +1,5 @@
 package io.quorate.cli.bench;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.cli.bench.BenchOptions.Pace;
 import io.quorate.cli.bench.Measurement.Latency;
 import io.quorate.cli.terminal.Columns;
@@ -10,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Formats the result of a run as JSON and as text.

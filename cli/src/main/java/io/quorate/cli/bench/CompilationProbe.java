@@ -1,6 +1,5 @@
 package io.quorate.cli.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.bench.Compilation.Reading;
 import io.quorate.client.RpcConnection;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Asks a node for its compilation time when the measurement begins and ends. A slow answer does not delay the

@@ -1,11 +1,11 @@
 package io.quorate.cli.bench;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.client.RpcConnection;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Creates the parameters of {@code kv.put}: random values for a fixed set of new keys. Not thread-safe. */
 final class PutWorkload implements Supplier<ObjectNode> {

@@ -1,6 +1,5 @@
 package io.quorate.cli.bench;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
 import io.quorate.client.RpcErrorException;
@@ -14,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Sends transactions with the asynchronous calls of the Java client. Each pending one has a socket, but no thread. */
 final class RpcLink implements NodeLink {

@@ -1,6 +1,5 @@
 package io.quorate.cli.blocks;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers.BlockPage;
 import io.quorate.api.rpc.ChainAnswers.EncodedProof;
@@ -37,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Fetches a block from a node, and verifies its header and certificate if the genesis is known. */
 record BlockReader(RpcClient client) {

@@ -1,6 +1,5 @@
 package io.quorate.cli.blocks;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.HistoryJson;
 import io.quorate.api.rpc.HistoryJson.PendingPage;
@@ -17,6 +16,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate tx list}: the final transactions in a range of heights, or the pending ones. */
 @Command(

@@ -1,6 +1,5 @@
 package io.quorate.cli.blocks;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.CallMeaning;
 import io.quorate.api.rpc.HistoryJson.DecodedCall;
@@ -17,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Describes transactions as a node reports them. The text contains no control characters, whatever the node sent. */
 public final class TransactionText {

@@ -1,6 +1,5 @@
 package io.quorate.cli.genesis;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
 import io.quorate.api.text.Durations;
@@ -16,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import tools.jackson.databind.JsonNode;
 
 /** Describes a genesis, with everything that its founders must agree on. */
 public final class GenesisText {

@@ -1,6 +1,5 @@
 package io.quorate.cli.genesis;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
@@ -10,6 +9,7 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.StringNode;
 
 /** Writes the settings file of a new member's node: membership.md, Found a network. */
 public final class NodeSettings {
@@ -77,6 +77,6 @@ public final class NodeSettings {
 
     /** TOML understands the escapes of JSON. */
     private static String quoted(String text) {
-        return TextNode.valueOf(text).toString();
+        return StringNode.valueOf(text).toString();
     }
 }

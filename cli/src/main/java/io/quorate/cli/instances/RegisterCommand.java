@@ -1,6 +1,5 @@
 package io.quorate.cli.instances;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.InstanceAnswers.Identity;
 import io.quorate.api.rpc.InstanceAnswers.Registered;
@@ -23,6 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate instance register}. */
 @Command(

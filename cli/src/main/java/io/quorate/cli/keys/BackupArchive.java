@@ -1,6 +1,5 @@
 package io.quorate.cli.keys;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.crypto.file.SmallFile;
 import io.quorate.crypto.keystore.Passphrase;
@@ -20,6 +19,7 @@ import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The content of a backup, which is stored as a ZIP archive that the node's passphrase encrypts (recovery.md). Every path is either
@@ -69,9 +69,9 @@ record BackupArchive(Instant time, String settings, String basePath, SortedMap<S
                 files.put(entry.getName().substring("files/".length()), zip.readAllBytes());
             }
             return new BackupArchive(
-                    Instant.parse(manifest.required("time").asText()),
-                    manifest.required("settings").asText(),
-                    manifest.required("basePath").asText(),
+                    Instant.parse(manifest.required("time").asString()),
+                    manifest.required("settings").asString(),
+                    manifest.required("basePath").asString(),
                     files);
         }
     }

@@ -1,6 +1,5 @@
 package io.quorate.cli.keys;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.TokenAnswers.Token;
 import io.quorate.api.rpc.TokenAnswers.TokenList;
@@ -14,6 +13,7 @@ import io.quorate.protocol.types.BlockTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Changes and confirms the tokens that a node has, for {@code quorate token create}. */
 record ExistingTokens(RpcClient client, Terminal terminal) {

@@ -1,7 +1,5 @@
 package io.quorate.cli.keys;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.CommandGroup;
@@ -34,6 +32,8 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate key}: manages keys in keystores, and shows the public development keys. */
 @Command(
@@ -274,7 +274,7 @@ public final class KeyCommand implements CommandGroup {
         } else {
             shown.properties()
                     .forEach(field -> FIELDS.print(
-                            terminal, field.getKey(), field.getValue().asText()));
+                            terminal, field.getKey(), field.getValue().asString()));
         }
         return 0;
     }

@@ -1,8 +1,7 @@
 package io.quorate.cli.keys;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.quorate.api.rpc.TokenAnswers.Token;
+import io.quorate.api.text.Syntax;
 import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.KeyPurpose;
@@ -17,6 +16,7 @@ import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.rpc.methods.InstanceKeys;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
@@ -28,6 +28,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.toml.TomlMapper;
 
 /** The keys and tokens of a backup, loaded in memory as a node would load them. It keeps no secret key. */
 final class LoadedBackup {
@@ -132,11 +135,15 @@ final class LoadedBackup {
     /** Like {@link #needsConsensusKey(NodeConfig)}, without the node: by the backup's own settings. */
     boolean needsConsensusKey(Map<String, String> environment) {
         String name = archive.settings();
-        JsonNode settings = FileErrors.explain(
-                "cannot read " + name + " in the backup",
-                () -> new TomlMapper()
-                        .readTree(TextFile.content(archive.files().getOrDefault(name, new byte[0]), name)));
-        return settings.path("validator").asBoolean()
+        JsonNode settings = FileErrors.explain("cannot read " + name + " in the backup", () -> {
+            try {
+                return new TomlMapper()
+                        .readTree(TextFile.content(archive.files().getOrDefault(name, new byte[0]), name));
+            } catch (JacksonException e) {
+                throw new IOException(Syntax.problem(e), e);
+            }
+        });
+        return settings.path("validator").asBoolean(false)
                 && !settings.has("signer")
                 && !environment.containsKey("QUORATE_SIGNER");
     }

@@ -1,6 +1,5 @@
 package io.quorate.cli.keys;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.json.Values;
@@ -19,6 +18,7 @@ import io.quorate.protocol.types.VoteSubject;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A validator's signing history on one chain, to be moved to another machine. Stored as a JSON object.

@@ -1,6 +1,5 @@
 package io.quorate.cli.keys;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.NodeAnswers.Rotated;
 import io.quorate.cli.options.SignerProofFile;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate key rotate}: replaces the key of a running validator. */
 @Command(

@@ -1,6 +1,5 @@
 package io.quorate.cli.keys;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.application.Applications;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.InstanceAnswers.Registered;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Prepares the instance of a new or changed token with the scope {@code write}, {@code append} or {@code call}. Every step is idempotent, so that the command can be repeated if

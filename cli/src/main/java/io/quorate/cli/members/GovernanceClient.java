@@ -1,6 +1,5 @@
 package io.quorate.cli.members;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.ErrorCode;
@@ -32,6 +31,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads members and proposals from a node, and submits owner requests through it. */
 public record GovernanceClient(RpcClient client) {

@@ -1,6 +1,5 @@
 package io.quorate.cli.members;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.MemberAnswers.MemberDetails;
 import io.quorate.api.rpc.MemberAnswers.MemberLine;
@@ -31,6 +30,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The options of every command that makes an owner request: it is signed and submitted at once, or written to a file.

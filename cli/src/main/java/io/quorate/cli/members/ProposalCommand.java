@@ -1,6 +1,5 @@
 package io.quorate.cli.members;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalLine;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalList;
@@ -22,6 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate proposal}: makes, shows and approves the changes that need a quorum. */
 @Command(

@@ -1,6 +1,5 @@
 package io.quorate.cli.members;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.quorate.api.governance.ProposalText;
 import io.quorate.api.json.Json;
@@ -17,6 +16,7 @@ import io.quorate.node.errors.OperatorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A proposal whose content has the id that was asked for. Its status and approvals are the node's word. */
 record VerifiedProposal(Proposal content, ProposalLine state, AsOf asOf) {

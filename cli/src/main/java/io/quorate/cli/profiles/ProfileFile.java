@@ -1,8 +1,5 @@
 package io.quorate.cli.profiles;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.quorate.api.text.Nearest;
 import io.quorate.client.Profiles;
 import io.quorate.crypto.keystore.PrivateFile;
@@ -17,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.dataformat.toml.TomlMapper;
 
 /**
  * The file {@code client.toml}: named profiles, of which one may be the default. Changes take effect with
@@ -162,7 +161,7 @@ final class ProfileFile {
     }
 
     /** The library writes no section headers, so it is given one section at a time. */
-    private String toml() throws JsonProcessingException {
+    private String toml() {
         TomlMapper mapper = new TomlMapper();
         StringBuilder text = new StringBuilder("# quorate profile rewrites this file, and does not keep comments.\n");
         if (defaultName.isPresent()) {

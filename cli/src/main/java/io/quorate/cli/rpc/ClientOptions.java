@@ -1,10 +1,10 @@
 package io.quorate.cli.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.cli.terminal.Terminal;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /** Options of all commands that call a node's RPC. */
 public final class ClientOptions {

@@ -1,6 +1,5 @@
 package io.quorate.cli.rpc;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.TokenAnswers.Token;
@@ -9,6 +8,7 @@ import io.quorate.node.errors.OperatorException;
 import io.quorate.node.rpc.access.Tokens;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A link that logs a person in to a node's dashboard, once (approvers.md, Sessions). */
 public record Invitation(

@@ -1,6 +1,5 @@
 package io.quorate.cli.rpc;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.InstanceAnswers.Identity;
@@ -12,6 +11,7 @@ import io.quorate.client.RpcErrorException;
 import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Names the likely reason why nothing has a name: it lies in another namespace than the user thinks (members.md, Names). */
 public final class NameHint {

@@ -1,6 +1,5 @@
 package io.quorate.cli.rpc;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.http.ProxyException;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
@@ -24,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Calls a node's JSON-RPC, with failover. Reports every failure as an OperatorException. Thread-safe. */
 public record RpcClient(RpcConnection connection) {

@@ -1,6 +1,5 @@
 package io.quorate.cli.signer;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.options.Rounds;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate signer}: see signer.md, Move a validator to a signer. */
 @Command(

@@ -1,7 +1,5 @@
 package io.quorate.cli.simulate;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.cli.terminal.Draft;
 import io.quorate.cli.terminal.Terminal;
@@ -17,6 +15,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Searches for attacks for a given time. Prints each plan that breaks a check, and at the end those that came closest. */
 final class PlanSearch {

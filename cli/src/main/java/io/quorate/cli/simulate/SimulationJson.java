@@ -1,7 +1,5 @@
 package io.quorate.cli.simulate;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.cluster.RunResult;
@@ -14,6 +12,8 @@ import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.List;
 import java.util.Locale;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats the result of a simulation as JSON. */
 final class SimulationJson {

@@ -1,7 +1,5 @@
 package io.quorate.cli.simulate;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.errors.FileErrors;
@@ -27,6 +25,8 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Simulates one seed after another for a given time. Shrinks failures, and prints the command that reproduces each. */
 final class Soak {

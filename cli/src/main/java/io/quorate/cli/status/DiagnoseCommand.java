@@ -1,6 +1,5 @@
 package io.quorate.cli.status;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
@@ -11,6 +10,7 @@ import io.quorate.node.errors.OperatorException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate diagnose}: shows a node's findings. The node that answers may itself be stuck. */
 @Command(

@@ -1,11 +1,11 @@
 package io.quorate.cli.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.protocol.types.ChainId;
 import java.io.IOException;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** Asks a node for the summary of its ledger that {@code quorate status} shows. */
 public interface LedgerSource {

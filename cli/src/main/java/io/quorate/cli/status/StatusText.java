@@ -1,7 +1,5 @@
 package io.quorate.cli.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.governance.UpgradeText;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
@@ -41,6 +39,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Formats a node's status, including whether each validator is connected and voting.

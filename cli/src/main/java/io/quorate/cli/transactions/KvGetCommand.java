@@ -1,6 +1,5 @@
 package io.quorate.cli.transactions;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.AsOf;
 import io.quorate.api.rpc.KvAnswers.Value;
@@ -26,6 +25,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code quorate kv get}. */
 @Command(

@@ -1,6 +1,5 @@
 package io.quorate.cli.transactions;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.KvAnswers;
 import io.quorate.api.rpc.KvAnswers.KeyPage;
@@ -21,6 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate kv list}. */
 @Command(

@@ -1,6 +1,5 @@
 package io.quorate.cli.transactions;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ModuleAnswers;
 import io.quorate.cli.rpc.ClientCommand;
@@ -10,6 +9,7 @@ import io.quorate.cli.terminal.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code quorate query}: queries any module. */
 @Command(

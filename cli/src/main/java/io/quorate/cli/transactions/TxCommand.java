@@ -1,6 +1,5 @@
 package io.quorate.cli.transactions;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.application.Applications;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.HistoryJson.TransactionDetails;
@@ -32,6 +31,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate tx}: the status of a transaction (consistency.md, Transactions), and its content once it is final. */
 @Command(

@@ -1,6 +1,5 @@
 package io.quorate.cli.validators;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.api.rpc.ConsensusAnswers.OtherAccount;
@@ -42,6 +41,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate validator}: shows the validators, and submits a validator's requests to join, leave or unjail. */
 @Command(

@@ -2,8 +2,6 @@ package io.quorate.cli.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.rpc.ChainAnswers;
 import io.quorate.api.rpc.ConsensusAnswers;
@@ -70,6 +68,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** consensus.md, Evidence: the disks of nodes with diverging chains identify the guilty validators. */
 class ForensicsCommandTest {
@@ -355,7 +355,7 @@ class ForensicsCommandTest {
         HttpServer fakeNode = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         fakeNode.createContext("/", exchange -> {
             JsonNode call = new JsonMapper().readTree(exchange.getRequestBody());
-            String method = call.path("method").asText();
+            String method = call.path("method").asString();
             String result = answers.containsKey(method)
                     ? answers.get(method).get()
                     : switch (method) {

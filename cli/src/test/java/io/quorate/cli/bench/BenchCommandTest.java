@@ -3,8 +3,6 @@ package io.quorate.cli.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.quorate.cli.bench.FakeRpcServer.Answering;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.errors.OperatorException;
@@ -26,6 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 @Tag("full")
 class BenchCommandTest {
@@ -101,12 +101,12 @@ class BenchCommandTest {
         }
         JsonNode result = new JsonMapper().readTree(Files.readAllBytes(file));
 
-        assertThat(result.path("command").asText()).startsWith("quorate bench --duration 300ms");
-        assertThat(result.path("time").asText()).isNotEmpty();
-        assertThat(result.path("chainId").asText()).isEqualTo(FakeRpcServer.CHAIN);
+        assertThat(result.path("command").asString()).startsWith("quorate bench --duration 300ms");
+        assertThat(result.path("time").asString()).isNotEmpty();
+        assertThat(result.path("chainId").asString()).isEqualTo(FakeRpcServer.CHAIN);
         assertThat(result.path("machine").path("cores").asInt())
                 .isEqualTo(Runtime.getRuntime().availableProcessors());
-        assertThat(result.path("machine").path("jdk").asText())
+        assertThat(result.path("machine").path("jdk").asString())
                 .contains(Runtime.version().toString());
         assertThat(result.path("load").path("transactionBytes").asInt()).isPositive();
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("throughput", "p99.9", "still pending 0");

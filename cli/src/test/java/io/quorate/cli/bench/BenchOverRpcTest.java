@@ -2,7 +2,6 @@ package io.quorate.cli.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.rpc.FakeNode;
 import io.quorate.node.rpc.RpcHarness;
@@ -17,6 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 /** Runs the benchmark against the real RPC server and the real ledger. */
 class BenchOverRpcTest {
@@ -58,7 +58,7 @@ class BenchOverRpcTest {
             assertThat(command.call()).isZero();
 
             JsonNode result = RpcHarness.JSON.readTree(out.toByteArray());
-            assertThat(result.path("chainId").asText()).isEqualTo(FakeNode.CHAIN.toString());
+            assertThat(result.path("chainId").asString()).isEqualTo(FakeNode.CHAIN.toString());
             assertThat(result.path("transactions").path("final").asInt())
                     .isPositive()
                     .isEqualTo(harness.node.submitted().size());

@@ -1,8 +1,5 @@
 package io.quorate.cli.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.json.Json;
@@ -24,6 +21,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** An HTTP server that imitates a node. By default every submitted transaction is final at once. */
 final class FakeRpcServer implements AutoCloseable {
@@ -91,7 +91,7 @@ final class FakeRpcServer implements AutoCloseable {
         byte[] request = exchange.getRequestBody().readAllBytes();
         JsonNode call = MAPPER.readTree(request);
         Answering how = answering;
-        boolean load = call.path("method").asText().startsWith("tx.");
+        boolean load = call.path("method").asString().startsWith("tx.");
         int status = 200;
         byte[] body;
         if (load && how instanceof Answering.Text text) {
@@ -115,7 +115,7 @@ final class FakeRpcServer implements AutoCloseable {
         ObjectNode answer = MAPPER.createObjectNode().put("jsonrpc", "2.0");
         answer.set("id", call.path("id"));
         JsonNode params = call.path("params");
-        switch (call.path("method").asText()) {
+        switch (call.path("method").asString()) {
             case "system.identity" ->
                 answer.set(
                         "result",
@@ -141,7 +141,7 @@ final class FakeRpcServer implements AutoCloseable {
             }
             case "tx.submit" -> {
                 Transaction transaction = Transaction.fromBytes(
-                        HexFormat.of().parseHex(params.path("transaction").asText()));
+                        HexFormat.of().parseHex(params.path("transaction").asString()));
                 if (how instanceof Answering.Refusing refusing) {
                     answer.putObject("error")
                             .put("code", -32001)

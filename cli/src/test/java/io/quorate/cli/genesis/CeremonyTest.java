@@ -2,8 +2,6 @@ package io.quorate.cli.genesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.MembersProto.MemberFile;
@@ -32,6 +30,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** membership.md, Found a network. Organisation b assembles genesis, and would like to take the seat of a. */
 class CeremonyTest {
@@ -194,7 +194,7 @@ class CeremonyTest {
     void theAssemblerCannotPutItsOwnKeyBesideAnothersValidator() throws IOException {
         succeed(memberNew("a", "thief"));
         JsonNode thief = Json.read(Files.readAllBytes(directory.resolve("thief.json")));
-        String account = thief.at("/keys/0/key").asText();
+        String account = thief.at("/keys/0/key").asString();
 
         assertThat(forged(entry -> entry.put("account", account))).contains("its owner key is not this account");
         assertThat(forged(entry -> entry.put("account", account).remove("file")))

@@ -2,7 +2,6 @@ package io.quorate.cli.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
@@ -13,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import tools.jackson.databind.node.ObjectNode;
 
 class ActionOptionsTest {
     @ParameterizedTest

@@ -54,7 +54,7 @@ class DangerousCommandsTest {
             assertThat(forced.err()).contains("warning: this could halt the chain");
             String id = Json.read(forced.out().getBytes(StandardCharsets.UTF_8))
                     .path("id")
-                    .asText();
+                    .asString();
             assertThat(net.error("proposal approve " + id + " +b @a")).contains("this could halt the chain");
             net.output("proposal new --expel c +a @a");
             assertThat(net.output("peers bans @a")).contains("no bans");
@@ -93,7 +93,7 @@ class DangerousCommandsTest {
             assertThat(net.error(hurried)).contains("stops each validator that is not ready", "add --force");
             String id = Json.read(net.output(hurried + " --force --json").getBytes(StandardCharsets.UTF_8))
                     .path("id")
-                    .asText();
+                    .asString();
             assertThat(net.error("proposal approve " + id + " +b @a")).contains("24h after the last approval");
         }
     }
@@ -136,7 +136,7 @@ class DangerousCommandsTest {
             assertThat(forced.err()).contains("warning: with 4 validators and epochs of 30s");
             String id = Json.read(forced.out().getBytes(StandardCharsets.UTF_8))
                     .path("id")
-                    .asText();
+                    .asString();
             assertTooShort(run(cluster, "b", "proposal approve " + id), "1m");
             for (String member : List.of("b", "c")) {
                 assertThat(run(cluster, member, "proposal approve --force " + id)

@@ -54,7 +54,7 @@ class GovernanceCommandsTest {
     private static String field(String line, String pointer) {
         return Json.read(net.output(line + " --json").getBytes(StandardCharsets.UTF_8))
                 .at(pointer)
-                .asText();
+                .asString();
     }
 
     /** Proposes as a, and approves as b. */

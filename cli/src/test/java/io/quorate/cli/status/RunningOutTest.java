@@ -2,7 +2,6 @@ package io.quorate.cli.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.Expel;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
@@ -15,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ArrayNode;
 
 /** monitor.md, What runs out: on real nodes, from the first write to the refusal. */
 @Tag("full")

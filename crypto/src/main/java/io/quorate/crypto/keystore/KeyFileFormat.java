@@ -1,22 +1,20 @@
 package io.quorate.crypto.keystore;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.crypto.signature.PublicKey;
-import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes the JSON of a key file; the package documentation describes the format. A file with a missing,
@@ -44,7 +42,6 @@ final class KeyFileFormat {
                             .build())
                     .build())
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
     private static final ObjectWriter WRITER = MAPPER.writerWithDefaultPrettyPrinter();
 
@@ -70,18 +67,14 @@ final class KeyFileFormat {
             root.put("encryption", NOT_ENCRYPTED);
             root.put("seed", plain.seed());
         }
-        try {
-            return WRITER.writeValueAsBytes(root);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot write a JSON tree", e);
-        }
+        return WRITER.writeValueAsBytes(root);
     }
 
     /** Parses a key file; empty if the bytes are not a key file of this version. */
     static Optional<KeyFile> read(byte[] bytes) {
         try {
             return file(MAPPER.readTree(bytes));
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (JacksonException | IllegalArgumentException e) {
             return Optional.empty();
         }
     }
@@ -123,17 +116,15 @@ final class KeyFileFormat {
     }
 
     private static boolean hasExactly(JsonNode object, Set<String> fields) {
-        Set<String> found = new TreeSet<>();
-        object.fieldNames().forEachRemaining(found::add);
-        return object.isObject() && found.equals(fields);
+        return object.isObject() && new TreeSet<>(object.propertyNames()).equals(fields);
     }
 
     private static String text(JsonNode object, String field) {
         JsonNode value = object.path(field);
-        if (!value.isTextual()) {
+        if (!value.isString()) {
             throw new IllegalArgumentException(field);
         }
-        return value.textValue();
+        return value.stringValue();
     }
 
     private static String hex(JsonNode object, String field) {

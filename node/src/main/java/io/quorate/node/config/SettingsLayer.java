@@ -1,8 +1,5 @@
 package io.quorate.node.config;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.quorate.api.text.Nearest;
 import io.quorate.api.text.Syntax;
 import io.quorate.crypto.file.TextFile;
@@ -21,6 +18,9 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.toml.TomlMapper;
 
 /**
  * The settings from one source, as text.
@@ -80,14 +80,14 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
             } else if (value.isArray()
                     && Setting.byName(key).filter(Setting::isList).isEmpty()) {
                 problems.add(file + ": " + key + " takes one value, not a list");
-            } else if (value.valueStream().anyMatch(JsonNode::isContainerNode)) {
+            } else if (value.valueStream().anyMatch(JsonNode::isContainer)) {
                 problems.add(file + ": " + key + " is a list of values, which cannot hold lists or sections");
             } else if (value.isArray()) {
                 StringJoiner items = new StringJoiner(",");
-                value.forEach(item -> items.add(item.asText()));
+                value.forEach(item -> items.add(item.asString()));
                 entries.put(key, new Entry(items.toString(), file + ": " + key));
             } else {
-                entries.put(key, new Entry(value.asText(), file + ": " + key));
+                entries.put(key, new Entry(value.asString(), file + ": " + key));
             }
         });
         return new SettingsLayer(entries, problems);
@@ -127,7 +127,7 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
             return new TomlMapper().readTree(TextFile.read(file, MAX_BYTES));
         } catch (NoSuchFileException e) {
             throw OperatorException.failure("there is no configuration file " + file + ": check " + namedBy);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw OperatorException.usage("configuration file " + file + " is not valid TOML: " + Syntax.problem(e));
         } catch (IOException e) {
             throw OperatorException.failure("cannot read configuration file " + file + ": " + FileErrors.reason(e));

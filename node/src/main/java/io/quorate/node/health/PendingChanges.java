@@ -1,6 +1,5 @@
 package io.quorate.node.health;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.application.SettingsDifference;
 import io.quorate.api.governance.ParameterText;
 import io.quorate.api.module.ProtoJson;
@@ -25,6 +24,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Says what is decided, but waits for the end of an epoch. It compares the sets that the chain's own rules will produce,

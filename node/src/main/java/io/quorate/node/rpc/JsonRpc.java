@@ -1,9 +1,5 @@
 package io.quorate.node.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.QuotedName;
@@ -30,6 +26,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Answers JSON-RPC 2.0 request bodies, independent of the transport. Thread-safe. */
 public final class JsonRpc {
@@ -305,7 +305,7 @@ public final class JsonRpc {
         boolean validId = id.isMissingNode()
                 || id.isNumber()
                 || id.isNull()
-                || (id.isTextual() && RpcJson.write(id).length <= MAX_ID_BYTES);
+                || (id.isString() && RpcJson.write(id).length <= MAX_ID_BYTES);
         JsonNode echoed = validId && !id.isMissingNode() ? id : NO_ID;
         Optional<RpcError> problem = problem(request, validId);
         if (problem.isPresent()) {
@@ -318,7 +318,7 @@ public final class JsonRpc {
                     new RpcAnswer.Failure<>(notExecuted("earlier calls in the batch filled the response buffer"));
             return CompletableFuture.completedFuture(serialized(limit, echoed, notification, refused));
         }
-        String method = request.path("method").textValue();
+        String method = request.path("method").stringValue();
         Consumer<Optional<ErrorCode>> ended = metrics.begin(methods.containsKey(method) ? method : RpcMetrics.UNKNOWN);
         return runner.run(method, request.path("params"))
                 .exceptionally(failure -> new RpcAnswer.Failure<>(internal(failure)))
@@ -339,14 +339,14 @@ public final class JsonRpc {
             return Optional.of(invalid(
                     "\"id\" must be a number, null, or a string of at most " + MAX_ID_BYTES + " bytes of JSON"));
         }
-        if (!"2.0".equals(request.path("jsonrpc").textValue())) {
+        if (!"2.0".equals(request.path("jsonrpc").stringValue(""))) {
             return Optional.of(invalid("\"jsonrpc\" must be \"2.0\""));
         }
-        if (!request.path("method").isTextual()) {
+        if (!request.path("method").isString()) {
             return Optional.of(invalid("\"method\" must be a string"));
         }
         JsonNode params = request.path("params");
-        return params.isMissingNode() || params.isContainerNode()
+        return params.isMissingNode() || params.isContainer()
                 ? Optional.empty()
                 : Optional.of(invalid("\"params\" must be an array or an object"));
     }
@@ -372,7 +372,7 @@ public final class JsonRpc {
 
     private boolean lostItsKey(String name, RpcAnswer<JsonNode> answer) {
         return answer instanceof RpcAnswer.Failure<JsonNode> failed
-                && TextNode.valueOf(ChainFailures.KEY_REVOKED.code())
+                && StringNode.valueOf(ChainFailures.KEY_REVOKED.code())
                         .equals(failed.error().data().get("code"))
                 && Optional.ofNullable(methods.get(name))
                         .filter(method -> AS_INSTANCE.contains(method.scope()))

@@ -48,7 +48,7 @@ public record Permissions(UnaryOperator<String> fullName, InstantSource clock) {
     void checkInstances(RpcMethod method, Arguments call) throws RpcException {
         Rights rights = call.caller().rights();
         if (method.scope() == Scope.VOTE && !rights.has(Scope.ADMIN)) {
-            List<String> instances = call.values().findValuesAsText(INSTANCE);
+            List<String> instances = call.values().findValuesAsString(INSTANCE);
             Optional<String> missing =
                     rights.missingToVoteAs(instances.stream().map(fullName).toList());
             if (missing.isPresent()) {

@@ -1,15 +1,15 @@
 package io.quorate.node.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The error that a failed call returns to its caller.
@@ -30,7 +30,7 @@ public record RpcError(ErrorCode code, String message, Map<String, JsonNode> dat
     }
 
     public RpcError with(String name, String value) {
-        return with(name, TextNode.valueOf(value));
+        return with(name, StringNode.valueOf(value));
     }
 
     public RpcError with(String name, long value) {

@@ -1,6 +1,5 @@
 package io.quorate.node.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.JsonForm;
 import io.quorate.api.json.JsonMember;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Creates RPC methods from functions annotated with {@link RpcFunction}. */
 public final class RpcFunctions {

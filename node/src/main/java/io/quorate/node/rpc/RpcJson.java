@@ -1,19 +1,17 @@
 package io.quorate.node.rpc;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.quorate.api.json.UntrustedJson;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.PrintableText;
 import io.quorate.api.text.Syntax;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Parses JSON within limits, and serializes it. */
 public final class RpcJson {
@@ -34,10 +32,8 @@ public final class RpcJson {
                     .maxNumberLength(MAX_NUMBER)
                     .maxTokenCount(MAX_TOKENS)
                     .build()))
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             // Ids must be echoed exactly as received.
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
 
     private RpcJson() {}
@@ -51,7 +47,7 @@ public final class RpcJson {
         JsonNode node;
         try {
             node = UntrustedJson.read(MAPPER, document);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             String kind = e instanceof StreamConstraintsException ? "the request exceeds a limit: " : "invalid JSON: ";
             throw RpcError.of(ErrorCode.PARSE_ERROR, kind + shortened(Syntax.reason(e)))
                     .asException();
@@ -74,10 +70,6 @@ public final class RpcJson {
 
     /** Serializes one document. */
     public static byte[] write(JsonNode node) {
-        try {
-            return MAPPER.writeValueAsBytes(node);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("cannot serialize a JSON tree", e);
-        }
+        return MAPPER.writeValueAsBytes(node);
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.api.json.Json;
@@ -57,6 +56,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The nodes of a chain of members in this process, with real sockets and stores. By default the chain is a development

@@ -2,7 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** What callers from other machines can make a node hold and store. */
 class AnonymousCallsTest {
@@ -115,7 +115,7 @@ class AnonymousCallsTest {
     void anErrorDoesNotRepeatALongId() {
         try (RpcHarness rpc = new RpcHarness(directory)) {
             String call = "{\"jsonrpc\":\"2.0\",\"method\":\"x\",\"id\":\"";
-            assertThat(rpc.answer(call + "i".repeat(126) + "\"}").get("id").textValue())
+            assertThat(rpc.answer(call + "i".repeat(126) + "\"}").get("id").stringValue())
                     .hasSize(126);
 
             for (String id : List.of("i".repeat(127), "\\u0001".repeat(30))) {

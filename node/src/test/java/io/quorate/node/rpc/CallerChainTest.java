@@ -2,7 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.rpc.ErrorCode;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** rpc.md, Naming the chain. */
 class CallerChainTest {
@@ -42,7 +42,7 @@ class CallerChainTest {
 
     private void assertRefused(JsonNode answer) {
         assertThat(answer.at("/error/code").asInt()).as("%s", answer).isEqualTo(ErrorCode.CHAIN_MISMATCH.number());
-        assertThat(answer.at("/error/data/chainId").asText()).isEqualTo(own);
+        assertThat(answer.at("/error/data/chainId").asString()).isEqualTo(own);
         assertThat(rpc.node.submitted()).isEmpty();
     }
 
@@ -52,9 +52,9 @@ class CallerChainTest {
                 .hasSizeGreaterThan(40)
                 .allSatisfy(method -> {
                     JsonNode answer =
-                            post("chainId=" + OTHER, call(method.get("name").asText(), "{}"));
+                            post("chainId=" + OTHER, call(method.get("name").asString(), "{}"));
                     assertRefused(answer);
-                    assertThat(answer.at("/error/message").asText()).contains(OTHER, own);
+                    assertThat(answer.at("/error/message").asString()).contains(OTHER, own);
                 });
     }
 

@@ -2,7 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.application.Applications;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
 
 /** consistency.md, Reads. Calls begin on the test's thread, so one that is not done on return waits. */
 class ConsistentReadsTest {
@@ -71,7 +71,7 @@ class ConsistentReadsTest {
     }
 
     private static String at(CompletableFuture<JsonNode> answer, String pointer) {
-        return answer.join().at(pointer).asText();
+        return answer.join().at(pointer).asString();
     }
 
     private Transaction unsent(String value) {

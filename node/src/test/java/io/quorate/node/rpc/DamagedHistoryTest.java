@@ -2,7 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.Options;
 import org.rocksdb.SstFileReader;
+import tools.jackson.databind.JsonNode;
 
 /** storage.md, A damaged database. Alice has a flipped bit in an old block, and no block becomes final without her. */
 class DamagedHistoryTest {
@@ -89,8 +89,8 @@ class DamagedHistoryTest {
                     .isTrue();
 
             JsonNode health = socket.call("consensus.health", "{}").path("result");
-            assertThat(health.at("/disk/0/problem").asText()).contains("damaged", table);
-            assertThat(health.at("/disk/0/remedy").asText()).contains("move that directory away and start again");
+            assertThat(health.at("/disk/0/problem").asString()).contains("damaged", table);
+            assertThat(health.at("/disk/0/remedy").asString()).contains("move that directory away and start again");
             assertThat(health.toString()).doesNotContain(directory.toString());
             assertThat(status(node, "/health")).isEqualTo(503);
             assertThat(status(node, "/ready")).isEqualTo(200);

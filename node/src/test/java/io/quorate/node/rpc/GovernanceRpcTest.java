@@ -8,7 +8,6 @@ import static io.quorate.node.rpc.TestOwners.forced;
 import static io.quorate.node.rpc.TestOwners.setStake;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.quorate.api.governance.SettingsBase;
 import io.quorate.api.json.Json;
@@ -41,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /** membership.md: the methods with which owners govern. Two of the three members are a quorum. */
 class GovernanceRpcTest {
@@ -81,8 +81,8 @@ class GovernanceRpcTest {
         rpc.result("member.submit", owners.approval(ALICE, 1, proposal));
 
         JsonNode approvals = stateOf(proposal).get("approvals");
-        assertThat(approvals.get("given").findValuesAsText("member")).containsExactly("alice");
-        assertThat(approvals.get("missing").findValuesAsText("member")).containsExactly("bob", "charlie");
+        assertThat(approvals.get("given").findValuesAsString("member")).containsExactly("alice");
+        assertThat(approvals.get("missing").findValuesAsString("member")).containsExactly("bob", "charlie");
         assertThat(approvals.get("power").longValue()).isEqualTo(1);
         assertThat(approvals.get("quorumPower").longValue()).isEqualTo(2);
         assertThat(rpc.node.submitted())
@@ -91,7 +91,7 @@ class GovernanceRpcTest {
 
         rpc.result("member.submit", owners.approval(BOB, 1, proposal));
 
-        assertThat(stateOf(proposal).get("status").textValue()).isEqualTo("executed");
+        assertThat(stateOf(proposal).get("status").stringValue()).isEqualTo("executed");
         assertThat(rpc.result("member.get", "['charlie']").at("/member/stake").intValue())
                 .isEqualTo(5);
     }
@@ -110,11 +110,11 @@ class GovernanceRpcTest {
         execute(wanted);
 
         JsonNode listed = rpc.result("proposal.list", "[]").get("proposals");
-        assertThat(listed.findValuesAsText("id"))
+        assertThat(listed.findValuesAsString("id"))
                 .containsExactly(
                         Proposals.id(rival).toHex(), Proposals.id(wanted).toHex());
-        assertThat(listed.findValuesAsText("status")).containsExactly("open", "executed");
-        assertThat(rpc.result("member.list", "[]").findValuesAsText("stake")).containsExactly("5", "1", "1");
+        assertThat(listed.findValuesAsString("status")).containsExactly("open", "executed");
+        assertThat(rpc.result("member.list", "[]").findValuesAsString("stake")).containsExactly("5", "1", "1");
     }
 
     @Test
@@ -127,15 +127,15 @@ class GovernanceRpcTest {
 
         rpc.result("member.submit", owners.request("alice", ALICE, 2, replace.build()));
 
-        assertThat(stateOf(proposal).at("/approvals/missing").findValuesAsText("member"))
+        assertThat(stateOf(proposal).at("/approvals/missing").findValuesAsString("member"))
                 .contains("alice");
         assertThat(rpc.result("member.get", "{'key':'" + next.publicKey() + "'}")
                         .at("/member/account")
-                        .textValue())
+                        .stringValue())
                 .isEqualTo(ALICE.owner().publicKey().toHex());
         assertThat(rpc.error("member.get", "{'key':'" + ALICE.owner().publicKey() + "'}")
                         .get("message")
-                        .textValue())
+                        .stringValue())
                 .endsWith("of member alice was revoked");
     }
 
@@ -146,7 +146,7 @@ class GovernanceRpcTest {
         rpc.result("member.submit", forced(owners.approval(ALICE, 1, proposal)));
         rpc.result("member.submit", forced(owners.approval(BOB, 1, proposal)));
 
-        assertThat(stateOf(proposal).get("failure").textValue())
+        assertThat(stateOf(proposal).get("failure").stringValue())
                 .startsWith("action 2 failed with UNKNOWN_MEMBER: the chain has no member");
     }
 
@@ -194,10 +194,10 @@ class GovernanceRpcTest {
                 .objections();
         int carried = rpc.node.submitted().size();
         JsonNode error = rpc.error("member.submit", owners.approval(owner, sequence, proposal));
-        assertThat(error.at("/data/code").textValue()).isEqualTo("PROPOSAL_REFUSED");
-        assertThat(error.get("message").textValue()).isEqualTo(String.join("; also, ", checked.all()));
+        assertThat(error.at("/data/code").stringValue()).isEqualTo("PROPOSAL_REFUSED");
+        assertThat(error.get("message").stringValue()).isEqualTo(String.join("; also, ", checked.all()));
         assertThat(rpc.node.submitted()).hasSize(carried);
-        return error.get("message").textValue();
+        return error.get("message").stringValue();
     }
 
     static Stream<Arguments> failingActions() {
@@ -245,7 +245,7 @@ class GovernanceRpcTest {
         rpc.result("member.submit", forced(owners.approval(BOB, 1, later)));
         assertThat(objection(CHARLIE, 1, earlier)).contains(Proposals.id(later).toHex());
         rpc.result("member.submit", owners.approval(CHARLIE, 1, later));
-        assertThat(stateOf(later).get("status").textValue()).isEqualTo("executed");
+        assertThat(stateOf(later).get("status").stringValue()).isEqualTo("executed");
     }
 
     @Test
@@ -284,7 +284,7 @@ class GovernanceRpcTest {
         assertThat(List.of("['ff']", TestOwners.content(owners.proposal(Action.getDefaultInstance()))))
                 .allSatisfy(content -> assertThat(rpc.error("proposal.check", content)
                                 .at("/data/parameter")
-                                .textValue())
+                                .stringValue())
                         .isEqualTo("content"));
     }
 
@@ -295,7 +295,7 @@ class GovernanceRpcTest {
 
         rpc.node.pass(Duration.ofMinutes(61));
 
-        assertThat(stateOf(proposal).get("status").textValue()).isEqualTo("expired");
+        assertThat(stateOf(proposal).get("status").stringValue()).isEqualTo("expired");
     }
 
     @Test
@@ -319,7 +319,7 @@ class GovernanceRpcTest {
     }
 
     private String refusal(String request) {
-        return rpc.error("member.submit", request).at("/data/code").textValue();
+        return rpc.error("member.submit", request).at("/data/code").stringValue();
     }
 
     @Test
@@ -334,7 +334,7 @@ class GovernanceRpcTest {
         CompletableFuture<JsonNode> first = CompletableFuture.supplyAsync(() -> rpc.call("member.submit", request));
         Transaction pending = carried.get(1, TimeUnit.MINUTES);
 
-        assertThat(rpc.error("member.submit", request).get("message").textValue())
+        assertThat(rpc.error("member.submit", request).get("message").stringValue())
                 .contains("is being submitted");
 
         assertThat(rpc.node.submitted()).containsExactly(pending);
@@ -372,8 +372,8 @@ class GovernanceRpcTest {
                 .join();
 
         JsonNode plan = rpc.result("chain.upgrade", "[]").get("upgrade");
-        assertThat(plan.at("/ready/given").findValuesAsText("member")).containsExactly("bob");
-        assertThat(plan.at("/ready/missing").findValuesAsText("member")).containsExactly("alice", "charlie");
-        assertThat(plan.get("lacks").textValue()).contains("protocol version 2");
+        assertThat(plan.at("/ready/given").findValuesAsString("member")).containsExactly("bob");
+        assertThat(plan.at("/ready/missing").findValuesAsString("member")).containsExactly("alice", "charlie");
+        assertThat(plan.get("lacks").stringValue()).contains("protocol version 2");
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Puts transactions into the blocks of a node, and reads them over RPC. */
 public abstract class HistoryFixture {
@@ -75,10 +75,10 @@ public abstract class HistoryFixture {
 
     protected List<String> allPages(String parameters) {
         JsonNode page = rpc.result("tx.list", "{" + parameters + "}");
-        List<String> ids = new ArrayList<>(page.findValuesAsText("id"));
+        List<String> ids = new ArrayList<>(page.findValuesAsString("id"));
         while (page.has("next")) {
             page = rpc.result("tx.list", "{" + parameters + ",'cursor':" + page.get("next") + "}");
-            ids.addAll(page.findValuesAsText("id"));
+            ids.addAll(page.findValuesAsString("id"));
         }
         return ids;
     }

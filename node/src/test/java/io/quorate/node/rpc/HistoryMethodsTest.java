@@ -2,7 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Int64Value;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
@@ -21,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** reading.md, Over RPC. */
 class HistoryMethodsTest extends HistoryFixture {
@@ -29,11 +29,11 @@ class HistoryMethodsTest extends HistoryFixture {
         Transaction transaction = execute(put(1), KvCalls.delete("alice/k"));
         JsonNode found = inspect(transaction);
 
-        assertThat(found.get("member").asText()).isEqualTo("alice");
-        assertThat(found.findValuesAsText("name")).containsExactly("kv.put", "kv.delete");
-        assertThat(found.at("/calls/0/call/put/value").asText()).isEqualTo("00");
-        assertThat(found.at("/calls/0/result/created").asText()).isEqualTo("alice/k");
-        assertThat(HexFormat.of().parseHex(found.get("signedBytes").asText())).isEqualTo(transaction.bytes());
+        assertThat(found.get("member").asString()).isEqualTo("alice");
+        assertThat(found.findValuesAsString("name")).containsExactly("kv.put", "kv.delete");
+        assertThat(found.at("/calls/0/call/put/value").asString()).isEqualTo("00");
+        assertThat(found.at("/calls/0/result/created").asString()).isEqualTo("alice/k");
+        assertThat(HexFormat.of().parseHex(found.get("signedBytes").asString())).isEqualTo(transaction.bytes());
     }
 
     @Test
@@ -42,9 +42,9 @@ class HistoryMethodsTest extends HistoryFixture {
                 inspect(execute(put(1), Operation.of("kv", Int64Value.of(5)), Operation.of("none", Int64Value.of(6))));
 
         assertThat(found.at("/failure/operation").asInt()).isEqualTo(1);
-        assertThat(found.at("/failure/code").asText()).isEqualTo("MALFORMED_OPERATION");
-        assertThat(found.findValuesAsText("name")).containsExactly("kv.put", "kv", "(unknown)");
-        assertThat(found.at("/calls/1/call").asText()).isEqualTo("0805");
+        assertThat(found.at("/failure/code").asString()).isEqualTo("MALFORMED_OPERATION");
+        assertThat(found.findValuesAsString("name")).containsExactly("kv.put", "kv", "(unknown)");
+        assertThat(found.at("/calls/1/call").asString()).isEqualTo("0805");
         assertThat(found.findValues("result")).isEmpty();
     }
 
@@ -65,7 +65,7 @@ class HistoryMethodsTest extends HistoryFixture {
         JsonNode found = inspect(transaction);
 
         assertThat(found.at("/calls/0/result/slashes")).hasSize(1_000);
-        assertThat(found.at("/calls/99/result").isTextual()).isTrue();
+        assertThat(found.at("/calls/99/result").isString()).isTrue();
         assertThat(found.toString().length()).isLessThan(2 << 20);
     }
 
@@ -97,11 +97,11 @@ class HistoryMethodsTest extends HistoryFixture {
         List<String> ids = seal(rpc.node.pending);
 
         for (String method : List.of("tx.list", "tx.pending")) {
-            assertThat(rpc.result(method, "{'member':'bob'}").findValuesAsText("id"))
+            assertThat(rpc.result(method, "{'member':'bob'}").findValuesAsString("id"))
                     .isEqualTo(ids.subList(1, 3));
-            assertThat(rpc.result(method, "{'module':'kv'}").findValuesAsText("id"))
+            assertThat(rpc.result(method, "{'module':'kv'}").findValuesAsString("id"))
                     .isEqualTo(ids.subList(0, 2));
-            assertThat(rpc.result(method, "{'module':'kv','member':'bob'}").findValuesAsText("id"))
+            assertThat(rpc.result(method, "{'module':'kv','member':'bob'}").findValuesAsString("id"))
                     .containsExactly(ids.get(1));
             assertThat(rpc.error(method, "{'member':'bobby'}").toString()).contains("has no member");
         }
@@ -119,12 +119,13 @@ class HistoryMethodsTest extends HistoryFixture {
         AtomicInteger reads = new AtomicInteger();
         rpc.node.onRead(reads::incrementAndGet);
 
-        assertThat(rpc.result("tx.list", "{}").get("next").asText()).isEqualTo("1000:0");
+        assertThat(rpc.result("tx.list", "{}").get("next").asString()).isEqualTo("1000:0");
         assertThat(reads.getAndSet(0)).isEqualTo(1_000);
         assertThat(rpc.result("tx.list", "{'newestFirst':true,'member':'bob'}").has("next"))
                 .isTrue();
         assertThat(reads).hasValue(2);
-        assertThat(rpc.result("chain.blocks", "[]").findValuesAsText("height")).containsExactly("1503", "1502");
+        assertThat(rpc.result("chain.blocks", "[]").findValuesAsString("height"))
+                .containsExactly("1503", "1502");
     }
 
     @Test
@@ -133,9 +134,9 @@ class HistoryMethodsTest extends HistoryFixture {
         rpc.node.prune(2);
 
         JsonNode newest = rpc.result("chain.blocks", "{'limit':2,'toHeight':99}");
-        assertThat(newest.findValuesAsText("height")).containsExactly("5", "4");
+        assertThat(newest.findValuesAsString("height")).containsExactly("5", "4");
         JsonNode oldest = rpc.result("chain.blocks", "{'limit':2,'toHeight':" + newest.get("next") + "}");
-        assertThat(oldest.findValuesAsText("height")).containsExactly("3", "2");
+        assertThat(oldest.findValuesAsString("height")).containsExactly("3", "2");
         assertThat(oldest.has("next")).isFalse();
     }
 
@@ -147,7 +148,8 @@ class HistoryMethodsTest extends HistoryFixture {
         rpc.node.prune(3);
 
         assertThat(allPages("'newestFirst':true")).containsExactly(kept.id().toString());
-        assertThat(rpc.result("chain.blocks", "[]").findValuesAsText("height")).containsExactly("3");
+        assertThat(rpc.result("chain.blocks", "[]").findValuesAsString("height"))
+                .containsExactly("3");
         for (String range : List.of(
                 "{'fromHeight':0}", "{'toHeight':2}", "{'cursor':'2:0'}", "{'cursor':'2:0','newestFirst':true}")) {
             assertThat(rpc.error("tx.list", range).toString()).contains("was pruned", "from height 3");

@@ -2,7 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.network.LogCapture;
 import io.quorate.network.http.HttpLimits;
 import io.quorate.network.transport.Clocks;
@@ -21,6 +20,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Random input gets a JSON-RPC response, an HTTP error or a closed connection, and never causes an error in the log.
@@ -117,7 +117,7 @@ class JsonRpcFuzzTest {
                 if (answer.isPresent()) {
                     JsonNode json = RpcHarness.parse(new String(answer.get(), StandardCharsets.UTF_8));
                     for (JsonNode each : json.isArray() ? json : List.of(json)) {
-                        assertThat(each.path("jsonrpc").textValue())
+                        assertThat(each.path("jsonrpc").stringValue())
                                 .as("seed %d", seed)
                                 .isEqualTo("2.0");
                         assertThat(each.has("result")).as("seed %d", seed).isNotEqualTo(each.has("error"));

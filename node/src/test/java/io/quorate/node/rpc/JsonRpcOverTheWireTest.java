@@ -2,13 +2,13 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Sends the examples of the JSON-RPC 2.0 specification, section 7, to a running server over HTTP and WebSocket. */
 class JsonRpcOverTheWireTest {
@@ -56,7 +56,7 @@ class JsonRpcOverTheWireTest {
         assertThat(got.isArray()).as(example.body()).isEqualTo(example.array());
         List<String> answers = new ArrayList<>();
         for (JsonNode answer : example.array() ? got : List.of(got)) {
-            assertThat(answer.path("jsonrpc").textValue()).as(example.body()).isEqualTo("2.0");
+            assertThat(answer.path("jsonrpc").stringValue()).as(example.body()).isEqualTo("2.0");
             assertThat(answer.has("result")).as(answer.toString()).isNotEqualTo(answer.has("error"));
             String code = answer.has("result")
                     ? "result"

@@ -2,9 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.IntNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.json.JsonSchema;
 import io.quorate.api.json.Parameter;
@@ -32,6 +29,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.IntNode;
 
 /** The examples of the JSON-RPC 2.0 specification, section 7, and further requirements of its text. */
 class JsonRpcStandardTest {
@@ -64,7 +64,7 @@ class JsonRpcStandardTest {
                             List.of(new Parameter(
                                     "text", new JsonSchema.Text(0, JsonSchema.MAX_TEXT), false, Optional.empty(), "")),
                             values -> Json.object()
-                                    .put("text", values.path("text").asText("nothing"))),
+                                    .put("text", values.path("text").asString("nothing"))),
                     method("break", List.of(), values -> {
                         throw new IllegalStateException("on purpose");
                     }),
@@ -124,9 +124,9 @@ class JsonRpcStandardTest {
     private void assertFails(String body, int code, String id) {
         JsonNode answer = answer(body).orElseThrow();
         assertThat(answer.at("/error/code").intValue()).as(answer.toString()).isEqualTo(code);
-        assertThat(answer.at("/error/message").textValue()).isNotBlank();
+        assertThat(answer.at("/error/message").stringValue()).isNotBlank();
         assertThat(answer.get("id")).isEqualTo(RpcHarness.parse(id));
-        assertThat(answer.get("jsonrpc").textValue()).isEqualTo("2.0");
+        assertThat(answer.get("jsonrpc").stringValue()).isEqualTo("2.0");
         assertThat(answer.has("result")).isFalse();
     }
 
@@ -175,8 +175,8 @@ class JsonRpcStandardTest {
     void theErrorForAnUnknownMethodSuggestsTheNearest() {
         JsonNode answer = answer("{\"jsonrpc\": \"2.0\", \"method\": \"substract\", \"id\": 1}")
                 .orElseThrow();
-        assertThat(answer.at("/error/data/nearest").textValue()).isEqualTo("subtract");
-        assertThat(answer.at("/error/message").textValue()).contains("subtract");
+        assertThat(answer.at("/error/data/nearest").stringValue()).isEqualTo("subtract");
+        assertThat(answer.at("/error/message").stringValue()).contains("subtract");
     }
 
     @Test
@@ -232,7 +232,7 @@ class JsonRpcStandardTest {
         assertThat(answers.at("/2/error/code").intValue()).isEqualTo(-32600);
         assertThat(answers.at("/2/id").isNull()).isTrue();
         assertThat(answers.at("/3/error/code").intValue()).isEqualTo(-32601);
-        assertThat(answers.at("/3/id").textValue()).isEqualTo("5");
+        assertThat(answers.at("/3/id").stringValue()).isEqualTo("5");
         assertThat(answers.at("/4/result")).isEqualTo(RpcHarness.parse("[\"hello\", 5]"));
         assertThat(called).containsExactly("notify_hello");
     }
@@ -297,11 +297,11 @@ class JsonRpcStandardTest {
                 "{\"minuend\": 1, \"subtrahend\": 99999999999999999999}")) {
             assertFails(subtract + params + "}", -32602, "1");
             JsonNode error = answer(subtract + params + "}").orElseThrow().get("error");
-            assertThat(error.at("/data/parameter").textValue()).isEqualTo("subtrahend");
+            assertThat(error.at("/data/parameter").stringValue()).isEqualTo("subtrahend");
         }
         JsonNode unknown = answer(subtract + "{\"minuend\": 1, \"subtrahend\": 2, \"extra\": 3}}")
                 .orElseThrow();
-        assertThat(unknown.at("/error/data/parameter").textValue()).isEqualTo("extra");
+        assertThat(unknown.at("/error/data/parameter").stringValue()).isEqualTo("extra");
         assertFails(subtract + "[1, 2, 3]}", -32602, "1");
     }
 

@@ -2,13 +2,13 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.KvAnswers;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** rpc.md, Lean answers. */
 class LeanAnswersTest {
@@ -31,8 +31,8 @@ class LeanAnswersTest {
         JsonNode full = result(rpc, "lean=false", method, params);
         JsonNode lean = result(rpc, "timeoutMillis=9000&lean=true", method, params);
 
-        assertThat(full.findValuesAsText("valueHex")).contains("78");
-        assertThat(lean.findValuesAsText("valueHex")).containsExactly(leftInHex);
+        assertThat(full.findValuesAsString("valueHex")).contains("78");
+        assertThat(lean.findValuesAsString("valueHex")).containsExactly(leftInHex);
         assertThat(Json.parseAnswer(lean, type)).isEqualTo(Json.parseAnswer(full, type));
     }
 

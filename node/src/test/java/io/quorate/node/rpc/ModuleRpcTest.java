@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Int64Value;
 import com.google.protobuf.StringValue;
@@ -32,6 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** RPC and the Java client with a third party's module. */
 class ModuleRpcTest {
@@ -72,10 +72,10 @@ class ModuleRpcTest {
 
     @Test
     void aQuerySeesTheCallsBeforeIt() throws Exception {
-        assertThat(count("a").at("/result/result").asText()).isEqualTo("1");
-        assertThat(count("a").at("/result/result").asText()).isEqualTo("2");
+        assertThat(count("a").at("/result/result").asString()).isEqualTo("1");
+        assertThat(count("a").at("/result/result").asString()).isEqualTo("2");
 
-        assertThat(ask("module.query", "['counter','a']").at("/result/answer").asText())
+        assertThat(ask("module.query", "['counter','a']").at("/result/answer").asString())
                 .isEqualTo("2");
         assertThat(client.query("counter", StringValue.of("a"), Int64Value.getDefaultInstance()))
                 .isEqualTo(Int64Value.of(2));
@@ -108,9 +108,9 @@ class ModuleRpcTest {
     void anErrorHasItsCodesAndItsReason(String method, String params, ErrorCode error, String code, String reason) {
         JsonNode answer = ask(method, params);
 
-        assertThat(answer.at("/error/message").asText()).contains(reason);
+        assertThat(answer.at("/error/message").asString()).contains(reason);
         assertThat(answer.at("/error/code").asInt()).isEqualTo(error.number());
-        assertThat(answer.at("/error/data/code").asText()).isEqualTo(code);
+        assertThat(answer.at("/error/data/code").asString()).isEqualTo(code);
     }
 
     @Test

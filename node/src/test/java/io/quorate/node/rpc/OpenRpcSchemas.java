@@ -1,6 +1,5 @@
 package io.quorate.node.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
 
 /** Validates OpenRPC documents and results against their schemas, with an independent JSON schema library. */
 public final class OpenRpcSchemas {
@@ -24,7 +24,7 @@ public final class OpenRpcSchemas {
 
     public OpenRpcSchemas(JsonNode document) {
         for (JsonNode method : document.get("methods")) {
-            String name = method.get("name").textValue();
+            String name = method.get("name").stringValue();
             names.add(name);
             JsonNode schema = method.at("/result/schema");
             if (!schema.has("$ref")) {

@@ -2,7 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
 import io.quorate.chain.module.Operation;
@@ -14,12 +13,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** receipts.md, The content of a transaction. */
 class ReceiptContentTest extends HistoryFixture {
     private static Optional<Transaction> content(JsonNode result) {
         Receipt receipt = StoredForms.receipt(
-                HexFormat.of().parseHex(result.required("receipt").asText()));
+                HexFormat.of().parseHex(result.required("receipt").asString()));
         return ((Receipt.Execution) receipt.claim()).content();
     }
 
@@ -51,8 +51,8 @@ class ReceiptContentTest extends HistoryFixture {
 
         assertThat(content(receipt(longest).required("result"))).contains(longest);
         JsonNode refusal = receipt(tooLong).at("/error/data");
-        assertThat(refusal.path("code").asText()).isEqualTo("TOO_LARGE");
-        assertThat(refusal.path("parameter").asText()).isEqualTo("content");
+        assertThat(refusal.path("code").asString()).isEqualTo("TOO_LARGE");
+        assertThat(refusal.path("parameter").asString()).isEqualTo("content");
         assertThat(content(rpc.result("chain.receipt", "{'tx':'" + tooLong.id() + "'}")))
                 .isEmpty();
     }

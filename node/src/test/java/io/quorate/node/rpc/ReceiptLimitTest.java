@@ -2,7 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.protocol.port.BlockStore;
 import java.lang.reflect.Proxy;
 import java.net.http.HttpRequest;
@@ -13,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Receipts have no limit besides the workers, at which callers take turns. */
 class ReceiptLimitTest {
@@ -51,11 +51,11 @@ class ReceiptLimitTest {
                     .build();
             assertThat(RpcHarness.parse(rpc.send(withToken).body())
                             .at("/error/code")
-                            .intValue())
+                            .asInt())
                     .isNotEqualTo(-32005);
 
             release.countDown();
-            running.forEach(call -> assertThat(call.join().at("/error/code").intValue())
+            running.forEach(call -> assertThat(call.join().at("/error/code").asInt())
                     .as("fails only because the fake's blocks have no certificates")
                     .isNotEqualTo(-32005));
         }

@@ -2,13 +2,13 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.network.http.HttpLimits;
 import io.quorate.network.http.SocketLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Responses are bounded in length, but callers always learn the outcome of a call that changed something. */
 class ResponseLimitTest {
@@ -51,8 +51,8 @@ class ResponseLimitTest {
             assertThat(answers.at("/2/error/code").intValue()).isEqualTo(-32600);
             JsonNode answer = answers.get(0);
             assertThat(answer.at("/error/code").intValue()).isEqualTo(-32000);
-            assertThat(answer.at("/error/data/code").textValue()).isEqualTo("NOT_OWNER");
-            assertThat(answer.at("/error/data/txId").textValue()).hasSize(64);
+            assertThat(answer.at("/error/data/code").stringValue()).isEqualTo("NOT_OWNER");
+            assertThat(answer.at("/error/data/txId").stringValue()).hasSize(64);
         }
     }
 }

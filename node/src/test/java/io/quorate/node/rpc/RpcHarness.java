@@ -1,8 +1,5 @@
 package io.quorate.node.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.application.Applications;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -38,6 +35,10 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Runs an RPC server on a free port over a {@link FakeNode}. Its monotonic clock moves only when the test moves it. */
 public final class RpcHarness implements AutoCloseable {
@@ -189,7 +190,7 @@ public final class RpcHarness implements AutoCloseable {
         if (!answer.has("error")) {
             throw new AssertionError(method + " did not fail: " + answer);
         }
-        int code = answer.at("/error/code").intValue();
+        int code = answer.at("/error/code").asInt();
         boolean declared = Optional.ofNullable(methods.get(method)).stream()
                 .flatMap(known -> known.failures().stream())
                 .anyMatch(failure -> failure.number() == code);
@@ -202,7 +203,7 @@ public final class RpcHarness implements AutoCloseable {
     public static JsonNode parse(String json) {
         try {
             return JSON.readTree(json);
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new AssertionError("no JSON: " + json, e);
         }
     }

@@ -3,7 +3,6 @@ package io.quorate.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -31,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class RpcHttpTest {
     private static final String HEAD = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"chain.head\"}";
@@ -91,7 +91,7 @@ class RpcHttpTest {
             rpc.node.becomeUnhealthy("no finality for 30 s");
             HttpResponse<String> unhealthy = rpc.get("/health?verbose");
             assertThat(unhealthy.statusCode()).isEqualTo(503);
-            assertThat(RpcHarness.parse(unhealthy.body()).get("reason").textValue())
+            assertThat(RpcHarness.parse(unhealthy.body()).get("reason").stringValue())
                     .isEqualTo("no finality for 30 s");
             assertThat(rpc.answer(HEAD).has("result")).isTrue();
         }
@@ -406,7 +406,7 @@ class RpcHttpTest {
             assertThat(rpc.result("chain.head", "[]").has("height")).isTrue();
             JsonNode refused = rpc.error("kv.put", "['k','v']");
             assertThat(refused.get("code").intValue()).isEqualTo(-32007);
-            assertThat(refused.get("message").textValue()).contains("rpc-token");
+            assertThat(refused.get("message").stringValue()).contains("rpc-token");
             assertThat(rpc.node.submitted()).isEmpty();
 
             HttpRequest proven = rpc.request("/")

@@ -2,7 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Calls the platform's methods on a node with the real ledger. */
 class RpcMethodsTest extends LedgerRpcFixture {
@@ -39,7 +39,7 @@ class RpcMethodsTest extends LedgerRpcFixture {
         rpc.result("tx.submit", "['" + hex(signed(register)) + "']");
         JsonNode taken = rpc.error("system.register", "['theirs']");
         assertThat(taken.get("code").intValue()).isEqualTo(-32001);
-        assertThat(taken.at("/data/code").textValue()).isEqualTo("INSTANCE_TAKEN");
+        assertThat(taken.at("/data/code").stringValue()).isEqualTo("INSTANCE_TAKEN");
     }
 
     @Test
@@ -47,9 +47,9 @@ class RpcMethodsTest extends LedgerRpcFixture {
         JsonNode put = rpc.result("kv.put", "{'key':'k','value':'gr\u00fc\u00df'}");
         assertThat(put.get("created").booleanValue()).isTrue();
         JsonNode got = rpc.result("kv.get", "['k']");
-        assertThat(got.get("value").textValue()).isEqualTo("gr\u00fc\u00df");
+        assertThat(got.get("value").stringValue()).isEqualTo("gr\u00fc\u00df");
         assertThat(got.get("height")).isEqualTo(put.get("height"));
-        assertThat(got.get("owner").textValue())
+        assertThat(got.get("owner").stringValue())
                 .isEqualTo(DevelopmentKeys.ALICE.operator().publicKey().toHex());
         assertThat(rpc.result("kv.put", "['k','2']").get("created").booleanValue())
                 .isFalse();
@@ -60,11 +60,11 @@ class RpcMethodsTest extends LedgerRpcFixture {
     void aTransactionSignedByTheClientBecomesFinal() {
         Transaction transaction = transaction("mine");
         String id = transaction.id().toString();
-        assertThat(rpc.result("tx.wait", "['" + id + "', 1]").get("status").textValue())
+        assertThat(rpc.result("tx.wait", "['" + id + "', 1]").get("status").stringValue())
                 .isEqualTo("UNKNOWN");
         assertThat(rpc.result("tx.submit", "['" + hex(transaction) + "']")
                         .get("id")
-                        .textValue())
+                        .stringValue())
                 .isEqualTo(id);
         JsonNode waited = rpc.result("tx.wait", "['" + id + "']");
         assertThat(waited.at("/receipt/ok").booleanValue()).isTrue();
@@ -93,10 +93,10 @@ class RpcMethodsTest extends LedgerRpcFixture {
         rpc.node.behave(transaction -> new FakeNode.Fate.Silence());
         Transaction transaction = transaction("mine");
         JsonNode pending = rpc.result("tx.submit", "{'transaction': '" + hex(transaction) + "', 'waitMillis': 1}");
-        assertThat(pending.get("status").textValue()).isEqualTo("PENDING");
+        assertThat(pending.get("status").stringValue()).isEqualTo("PENDING");
         assertThat(rpc.result("tx.get", "['" + transaction.id() + "']")
                         .get("status")
-                        .textValue())
+                        .stringValue())
                 .as("the node remembers its expiry")
                 .isEqualTo("PENDING");
     }
@@ -127,7 +127,7 @@ class RpcMethodsTest extends LedgerRpcFixture {
     @Test
     void theWaitOfASubmissionIsLimited() {
         JsonNode error = rpc.error("tx.submit", "['" + hex(transaction("mine")) + "', 60001]");
-        assertThat(error.at("/data/parameter").textValue()).isEqualTo("waitMillis");
+        assertThat(error.at("/data/parameter").stringValue()).isEqualTo("waitMillis");
     }
 
     @Test
@@ -135,9 +135,9 @@ class RpcMethodsTest extends LedgerRpcFixture {
         for (String bad : List.of("", "00", "0x00", "zz", "0", "00".repeat(300))) {
             JsonNode error = rpc.error("tx.submit", "['" + bad + "']");
             assertThat(error.get("code").intValue()).as(bad).isEqualTo(-32602);
-            assertThat(error.at("/data/parameter").textValue()).isEqualTo("transaction");
+            assertThat(error.at("/data/parameter").stringValue()).isEqualTo("transaction");
         }
-        assertThat(rpc.error("tx.get", "['00']").at("/data/parameter").textValue())
+        assertThat(rpc.error("tx.get", "['00']").at("/data/parameter").stringValue())
                 .isEqualTo("id");
     }
 
@@ -159,7 +159,7 @@ class RpcMethodsTest extends LedgerRpcFixture {
         JsonNode block = rpc.result("chain.block", "{'height':1}");
         assertThat(block.get("id")).isEqualTo(head.get("id"));
         assertThat(block.at("/transactions/0/ok").booleanValue()).isTrue();
-        assertThat(rpc.result("chain.block", "{'id':'" + head.get("id").textValue() + "'}"))
+        assertThat(rpc.result("chain.block", "{'id':'" + head.get("id").stringValue() + "'}"))
                 .isEqualTo(block);
         assertThat(rpc.result("chain.block", "{'height':1,'offset':1}").get("transactions"))
                 .isEmpty();
@@ -182,7 +182,7 @@ class RpcMethodsTest extends LedgerRpcFixture {
         assertThat(certificate.get("signers")).isEqualTo(RpcHarness.parse("[0, 2]"));
         assertThat(certificate.get("signatures")).hasSize(2);
         assertThat(rpc.error("chain.certificate", "[3]").get("code").intValue()).isEqualTo(-32003);
-        String first = rpc.result("chain.block", "[1]").get("id").textValue();
+        String first = rpc.result("chain.block", "[1]").get("id").stringValue();
         assertThat(rpc.result("chain.certificate", "{'id':'" + first + "'}")).isEqualTo(certificate);
     }
 
@@ -190,9 +190,9 @@ class RpcMethodsTest extends LedgerRpcFixture {
     void anEpochIsReturnedWithItsFirstHeightAndValidatorSet() {
         JsonNode epoch = rpc.result("chain.epoch", "[1]");
         assertThat(epoch.get("height").intValue()).isZero();
-        byte[] set = HexFormat.of().parseHex(epoch.get("validators").textValue());
+        byte[] set = HexFormat.of().parseHex(epoch.get("validators").stringValue());
         assertThat(StoredForms.validatorSet(set)).isEqualTo(rpc.node.genesis().validators());
-        assertThat(epoch.get("validatorsHash").textValue())
+        assertThat(epoch.get("validatorsHash").stringValue())
                 .isEqualTo(rpc.node.genesis().validators().hash().toHex());
         assertThat(rpc.error("chain.epoch", "[2]").get("code").intValue()).isEqualTo(-32003);
         assertThat(rpc.result("chain.head", "[]").get("oldestHeight").intValue())
@@ -202,19 +202,19 @@ class RpcMethodsTest extends LedgerRpcFixture {
     @Test
     void theCurrentRoundIsShownWithValidatorNames() {
         JsonNode state = rpc.result("consensus.state", "[]");
-        assertThat(state.at("/leader/name").textValue()).isEqualTo("charlie");
-        assertThat(state.at("/self/name").textValue()).isEqualTo("bob");
-        assertThat(state.get("phase").textValue()).isEqualTo("VOTING");
-        assertThat(state.get("waitingFor").textValue()).isEqualTo("notarize votes of alice (1 of 2 power)");
-        assertThat(state.at("/views/0/votes/0/voters/0/name").textValue()).isEqualTo("charlie");
-        assertThat(state.get("missing").findValuesAsText("name")).containsExactly("alice", "bob");
+        assertThat(state.at("/leader/name").stringValue()).isEqualTo("charlie");
+        assertThat(state.at("/self/name").stringValue()).isEqualTo("bob");
+        assertThat(state.get("phase").stringValue()).isEqualTo("VOTING");
+        assertThat(state.get("waitingFor").stringValue()).isEqualTo("notarize votes of alice (1 of 2 power)");
+        assertThat(state.at("/views/0/votes/0/voters/0/name").stringValue()).isEqualTo("charlie");
+        assertThat(state.get("missing").findValuesAsString("name")).containsExactly("alice", "bob");
         JsonNode set = rpc.result("consensus.validators", "[]");
-        assertThat(set.get("validators").findValuesAsText("name")).containsExactly("alice", "bob", "charlie");
+        assertThat(set.get("validators").findValuesAsString("name")).containsExactly("alice", "bob", "charlie");
         assertThat(set.get("quorumPower").intValue()).isEqualTo(2);
         assertThat(set.get("toleratedPower").intValue()).isZero();
         JsonNode peers = rpc.result("net.peers", "[]");
-        assertThat(peers.at("/peers/0/direction").textValue()).isEqualTo("inbound");
-        assertThat(peers.at("/peers/0/validator").textValue()).isEqualTo("bob");
+        assertThat(peers.at("/peers/0/direction").stringValue()).isEqualTo("inbound");
+        assertThat(peers.at("/peers/0/validator").stringValue()).isEqualTo("bob");
         assertThat(peers.at("/peers/0/consensusKey")).isEqualTo(set.at("/validators/1/publicKey"));
         assertThat(peers.at("/peers/0/penaltyScore").intValue()).isEqualTo(60);
         assertThat(peers.at("/peers/0/roundTripMicros").intValue()).isEqualTo(31_000);
@@ -226,7 +226,7 @@ class RpcMethodsTest extends LedgerRpcFixture {
     void participationHasALetterForEachView() {
         JsonNode set = rpc.result("consensus.validators", "{'participation':true}");
         assertThat(set.get("views").toString()).isEqualTo("[{\"epoch\":1,\"firstView\":7,\"count\":2}]");
-        assertThat(set.findValuesAsText("participation")).containsExactly("??", "VV", "??");
+        assertThat(set.findValuesAsString("participation")).containsExactly("??", "VV", "??");
     }
 
     /** Bob's last vote was in another epoch, in which his index may have belonged to another validator. */
@@ -236,7 +236,7 @@ class RpcMethodsTest extends LedgerRpcFixture {
         assertThat(validators.at("/0").has("lastVote")).isFalse();
         assertThat(validators.at("/1").has("lastVote")).isFalse();
         JsonNode vote = validators.at("/2/lastVote");
-        assertThat(vote.get("kind").textValue()).isEqualTo("notarize");
+        assertThat(vote.get("kind").stringValue()).isEqualTo("notarize");
         assertThat(vote.get("view"))
                 .isEqualTo(rpc.result("consensus.state", "[]").get("view"));
         assertThat(vote.get("agoMillis").intValue()).isEqualTo(7);
@@ -254,11 +254,11 @@ class RpcMethodsTest extends LedgerRpcFixture {
         assertThat(recent.at("/rounds/0/votes/0/index").intValue()).isEqualTo(2);
         assertThat(recent.at("/rounds/0/votes/0/afterMicros").intValue()).isEqualTo(5_000);
         assertThat(recent.at("/rounds/0/votes")).hasSize(1);
-        assertThat(recent.at("/rounds/0/certificates/0/kind").textValue()).isEqualTo("notarize");
+        assertThat(recent.at("/rounds/0/certificates/0/kind").stringValue()).isEqualTo("notarize");
         assertThat(recent.at("/rounds/0/certificates/0/afterMicros").intValue()).isEqualTo(6_500);
         long height = recent.at("/blocks/1/height").longValue();
         JsonNode less = rpc.result("consensus.recent", "{'fromHeight':" + height + ",'rounds':0}");
-        assertThat(less.get("blocks").findValuesAsText("height")).containsExactly("" + height);
+        assertThat(less.get("blocks").findValuesAsString("height")).containsExactly("" + height);
         assertThat(less.get("rounds")).isEmpty();
     }
 
@@ -266,17 +266,17 @@ class RpcMethodsTest extends LedgerRpcFixture {
     void evidenceIsShownWithItsProof() {
         JsonNode evidence = rpc.result("consensus.evidence", "[]");
         JsonNode one = evidence.at("/pending/0");
-        assertThat(one.at("/validators/0/name").textValue()).isEqualTo("bob");
-        assertThat(one.get("reason").textValue()).isEqualTo("Equivocation");
+        assertThat(one.at("/validators/0/name").stringValue()).isEqualTo("bob");
+        assertThat(one.get("reason").stringValue()).isEqualTo("Equivocation");
         assertThat(one.get("view").intValue()).isEqualTo(1);
-        assertThat(StoredForms.evidence(HexFormat.of().parseHex(one.get("bytes").textValue())))
+        assertThat(StoredForms.evidence(HexFormat.of().parseHex(one.get("bytes").stringValue())))
                 .isEqualTo(FakeNode.EVIDENCE);
         assertThat(evidence.get("penaltyCount").intValue()).isZero();
         assertThat(evidence.get("penalties")).isEmpty();
 
         JsonNode votes = rpc.result("consensus.evidence", "{'proofs':true}").at("/pending/0/votes");
-        assertThat(votes.findValuesAsText("kind")).containsExactly("nullify", "finalize");
-        assertThat(votes.findValuesAsText("blockId"))
+        assertThat(votes.findValuesAsString("kind")).containsExactly("nullify", "finalize");
+        assertThat(votes.findValuesAsString("blockId"))
                 .containsExactly(
                         FakeNode.EVIDENCE.votes().get(1).subject().block().toString());
         assertThat(votes.findValues("signature")).hasSize(2);
@@ -308,12 +308,12 @@ class RpcMethodsTest extends LedgerRpcFixture {
         assertThat(healthy.get("healthy").booleanValue()).isTrue();
         assertThat(healthy.get("connectedPower").intValue()).isEqualTo(1);
         assertThat(healthy.get("quorumConnected").booleanValue()).isFalse();
-        assertThat(healthy.get("notConnected").findValuesAsText("name")).containsExactly("alice", "charlie");
+        assertThat(healthy.get("notConnected").findValuesAsString("name")).containsExactly("alice", "charlie");
         rpc.node.becomeUnhealthy("no block finalized for 30 s");
         JsonNode unhealthy = rpc.result("consensus.health", "[]");
         assertThat(unhealthy.get("healthy").booleanValue()).isFalse();
-        assertThat(unhealthy.get("reason").textValue()).isEqualTo("no block finalized for 30 s");
-        assertThat(unhealthy.get("waitingFor").textValue()).isEqualTo("notarize votes of alice (1 of 2 power)");
+        assertThat(unhealthy.get("reason").stringValue()).isEqualTo("no block finalized for 30 s");
+        assertThat(unhealthy.get("waitingFor").stringValue()).isEqualTo("notarize votes of alice (1 of 2 power)");
     }
 
     @Test
@@ -336,9 +336,9 @@ class RpcMethodsTest extends LedgerRpcFixture {
                 new TreeMap<>(Map.of(alice, Duration.ofMillis(900), bob, Duration.ofMillis(-5_000))));
         JsonNode health = rpc.result("consensus.health", "[]");
 
-        assertThat(health.get("notVoting").findValuesAsText("name")).containsExactly("bob");
+        assertThat(health.get("notVoting").findValuesAsString("name")).containsExactly("bob");
         assertThat(health.at("/notVoting/0/silentMillis").intValue()).isEqualTo(42_000);
-        assertThat(health.get("wrongClocks").findValuesAsText("name")).containsExactly("bob");
+        assertThat(health.get("wrongClocks").findValuesAsString("name")).containsExactly("bob");
         assertThat(health.at("/wrongClocks/0/aheadMillis").intValue()).isEqualTo(-5_000);
         assertThat(health.get("clockAheadMillis").intValue()).isEqualTo(-30);
         assertThat(health.get("finalizing").booleanValue()).isTrue();
@@ -359,17 +359,17 @@ class RpcMethodsTest extends LedgerRpcFixture {
         for (String bad : List.of("/ip4/127.0.0.1/tcp/30333", "127.0.0.1:30333", "/ip4/1/tcp/x/p2p/y")) {
             assertThat(rpc.error("net.addPeer", "['" + bad + "']")
                             .at("/data/parameter")
-                            .textValue())
+                            .stringValue())
                     .isEqualTo("address");
         }
-        assertThat(rpc.error("net.ban", "['nobody']").at("/data/parameter").textValue())
+        assertThat(rpc.error("net.ban", "['nobody']").at("/data/parameter").stringValue())
                 .isEqualTo("target");
     }
 
     @Test
     void theOperatorCanTakeSnapshotsAndPrune() {
         JsonNode taken = rpc.result("node.snapshot", "[]");
-        assertThat(taken.get("path").textValue())
+        assertThat(taken.get("path").stringValue())
                 .isEqualTo("/base/snapshots/" + taken.get("height").longValue());
         assertThat(taken.get("blockId"))
                 .isEqualTo(rpc.result("chain.head", "[]").get("id"));
@@ -378,11 +378,11 @@ class RpcMethodsTest extends LedgerRpcFixture {
         assertThat(rpc.node.operatorCalls()).containsExactly("keep 1000");
         assertThat(removed.toString()).isEqualTo("{\"oldest\":5,\"removed\":4,\"more\":true}");
 
-        assertThat(rpc.error("node.prune", "[999]").at("/data/parameter").textValue())
+        assertThat(rpc.error("node.prune", "[999]").at("/data/parameter").stringValue())
                 .isEqualTo("keep");
         JsonNode full = rpc.error("node.prune", "[7777]");
         assertThat(full.get("code").intValue()).isEqualTo(-32011);
-        assertThat(full.get("message").textValue()).isEqualTo("the disk is full: free space");
+        assertThat(full.get("message").stringValue()).isEqualTo("the disk is full: free space");
         assertThat(rpc.error("node.prune", "[8888]").get("code").intValue()).isEqualTo(-32005);
     }
 }

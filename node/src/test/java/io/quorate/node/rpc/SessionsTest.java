@@ -3,7 +3,6 @@ package io.quorate.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.node.rpc.access.Tokens;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** approvers.md, Sessions. */
 class SessionsTest {
@@ -102,7 +102,7 @@ class SessionsTest {
 
         JsonNode token =
                 RpcHarness.parse(fromThePage("session.get", secret).body()).at("/result/token");
-        assertThat(token.get("person").textValue()).isEqualTo("Ann Lee");
+        assertThat(token.get("person").stringValue()).isEqualTo("Ann Lee");
         assertThat(token.get("scopes")).hasToString("[\"relay\"]");
         assertThat(asOperator("token.list", "[]").at("/result/tokens")).containsExactly(token);
         assertThat(fromThePage("tx.submit", secret).body()).contains("requires the scope submit");

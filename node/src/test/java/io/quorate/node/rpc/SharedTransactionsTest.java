@@ -2,7 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.protocol.limits.Capacity;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** consistency.md, Shared transactions. Twelve calls stay in flight, so that the next three leave together. */
 class SharedTransactionsTest extends HistoryFixture {
@@ -74,16 +74,16 @@ class SharedTransactionsTest extends HistoryFixture {
     void callsThatShareATransactionGetTheirOwnResults() {
         JsonNode answers = put("a", "a", "b").join();
 
-        assertThat(answers.findValuesAsText("created")).containsExactly("true", "false", "true");
-        assertThat(answers.findValuesAsText("txId").stream().distinct()).hasSize(1);
+        assertThat(answers.findValuesAsString("created")).containsExactly("true", "false", "true");
+        assertThat(answers.findValuesAsString("txId").stream().distinct()).hasSize(1);
     }
 
     @Test
     void aCallThatFailsFailsNoOther() {
         JsonNode answers = put("a", "bob/foreign", "b").join();
 
-        assertThat(answers.findValuesAsText("created")).containsExactly("true", "true");
-        assertThat(answers.at("/1/error/data/code").asText()).isEqualTo("NOT_OWNER");
+        assertThat(answers.findValuesAsString("created")).containsExactly("true", "true");
+        assertThat(answers.at("/1/error/data/code").asString()).isEqualTo("NOT_OWNER");
     }
 
     @Test
@@ -119,7 +119,7 @@ class SharedTransactionsTest extends HistoryFixture {
         rpc.node.behave(transaction -> new FakeNode.Fate.Silence());
         put("a", "b", "c");
 
-        assertThat(put("d", "e", "f").join().findValuesAsText("code"))
+        assertThat(put("d", "e", "f").join().findValuesAsString("code"))
                 .containsOnly("-32005")
                 .hasSize(3);
     }

@@ -2,7 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.TransactionResult;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Calls signed by the node that fail because of the network, the ledger or the node itself. */
 class SignedCallsTest {
@@ -33,7 +33,7 @@ class SignedCallsTest {
         try (RpcHarness rpc = new RpcHarness(directory, TIMEOUT_20_MS)) {
             JsonNode error = rpc.error("kv.put", "['alice/k','v']");
             assertThat(error.get("code").intValue()).isEqualTo(-32002);
-            assertThat(error.at("/data/txId").textValue())
+            assertThat(error.at("/data/txId").stringValue())
                     .isEqualTo(rpc.node.submitted().get(0).id().toString());
             assertThat(rpc.node.waiting()).isZero();
         }
@@ -52,8 +52,8 @@ class SignedCallsTest {
                     new TransactionResult.Failed(transaction.id(), 0, "kv", "NOT_OWNER", new byte[0])));
             JsonNode error = rpc.error("kv.put", "['alice/k','v']");
             assertThat(error.get("code").intValue()).isEqualTo(-32000);
-            assertThat(error.get("message").textValue()).startsWith("the sender may not write this key");
-            assertThat(error.at("/data/code").textValue()).isEqualTo("NOT_OWNER");
+            assertThat(error.get("message").stringValue()).startsWith("the sender may not write this key");
+            assertThat(error.at("/data/code").stringValue()).isEqualTo("NOT_OWNER");
             assertThat(error.at("/data/height").intValue()).isEqualTo(1);
         }
     }
@@ -64,7 +64,7 @@ class SignedCallsTest {
             rpc.node.behave(transaction -> full());
             JsonNode error = rpc.error("kv.put", "['alice/k','v']");
             assertThat(error.get("code").intValue()).isEqualTo(-32001);
-            assertThat(error.at("/data/code").textValue()).isEqualTo("MEMPOOL_FULL");
+            assertThat(error.at("/data/code").stringValue()).isEqualTo("MEMPOOL_FULL");
             assertThat(rpc.node.waiting()).isZero();
         }
     }
@@ -114,7 +114,7 @@ class SignedCallsTest {
             assertThat(rpc.node.submitted()).hasSize(1);
 
             mempool.complete(Optional.empty());
-            assertThat(rpc.result("tx.submit", signed).get("status").textValue())
+            assertThat(rpc.result("tx.submit", signed).get("status").stringValue())
                     .isEqualTo("PENDING");
         }
     }
@@ -157,7 +157,7 @@ class SignedCallsTest {
             String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"alice/k\",\"v\"]}";
             JsonNode answers = rpc.answer("[" + String.join(",", Collections.nCopies(100, put)) + "]");
             assertThat(answers).hasSize(100);
-            assertThat(answers.findValuesAsText("code")).containsOnly("-32002");
+            assertThat(answers.findValuesAsString("code")).containsOnly("-32002");
         }
     }
 
@@ -167,7 +167,7 @@ class SignedCallsTest {
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withCalls(calls)).withLedger()) {
             rpc.result("system.register", "['a']");
             rpc.result("system.register", "['b']");
-            assertThat(rpc.error("system.register", "['c']").at("/data/code").textValue())
+            assertThat(rpc.error("system.register", "['c']").at("/data/code").stringValue())
                     .isEqualTo("TOO_MANY_INSTANCES");
             rpc.result("system.register", "['a']");
         }

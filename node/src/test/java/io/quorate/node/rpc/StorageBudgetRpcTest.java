@@ -4,7 +4,6 @@ import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.StringValue;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.module.Operation;
@@ -17,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** What callers and operators see of the storage budget. The node belongs to member bob. */
 class StorageBudgetRpcTest {
@@ -57,7 +57,7 @@ class StorageBudgetRpcTest {
                     "tx.submit", "['" + HexFormat.of().formatHex(junk(rpc).bytes()) + "']");
             JsonNode read = rpc.error("member.list", LINEARIZABLE);
 
-            assertThat(write.at("/data/code").textValue()).isEqualTo("BUDGET_EXHAUSTED");
+            assertThat(write.at("/data/code").stringValue()).isEqualTo("BUDGET_EXHAUSTED");
             assertThat(read.get("code").intValue()).isEqualTo(ErrorCode.STALE.number());
             assertThat(read.at("/data/retryAfterMillis").longValue()).isPositive();
             assertThat(Duration.ofMillis(write.at("/data/retryAfterMillis").longValue()))
@@ -74,7 +74,7 @@ class StorageBudgetRpcTest {
                             .at("/member/storage/balance")
                             .longValue())
                     .isBetween(38_000L, 40_000L);
-            assertThat(rpc.result("consensus.health", "[]").get("shortages").findValuesAsText("exhausted"))
+            assertThat(rpc.result("consensus.health", "[]").get("shortages").findValuesAsString("exhausted"))
                     .containsExactly("false");
 
             spend(rpc);
@@ -83,7 +83,7 @@ class StorageBudgetRpcTest {
                     .singleElement()
                     .satisfies(shortage -> {
                         assertThat(shortage.get("exhausted").booleanValue()).isTrue();
-                        assertThat(shortage.get("problem").textValue()).contains("storage budget of member bob");
+                        assertThat(shortage.get("problem").stringValue()).contains("storage budget of member bob");
                     });
         }
     }
@@ -98,7 +98,7 @@ class StorageBudgetRpcTest {
                     .isLessThan(BUDGET.bytes());
             spend(rpc);
 
-            assertThat(rpc.error("member.list", LINEARIZABLE).get("message").textValue())
+            assertThat(rpc.error("member.list", LINEARIZABLE).get("message").stringValue())
                     .contains("half of its storage budget");
         }
     }
@@ -112,11 +112,11 @@ class StorageBudgetRpcTest {
 
             assertThat(rpc.error("member.submit", owners.approval(ALICE, 1, proposal))
                             .get("message")
-                            .textValue())
+                            .stringValue())
                     .contains("carries no requests of other members");
             assertThat(rpc.result("member.submit", owners.approval(BOB, 1, proposal))
                             .get("member")
-                            .textValue())
+                            .stringValue())
                     .isEqualTo("bob");
         }
     }

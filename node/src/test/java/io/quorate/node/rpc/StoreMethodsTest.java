@@ -2,7 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.chain.module.Operation;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.Bytes;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** store.md, Over RPC. */
 class StoreMethodsTest extends HistoryFixture {
@@ -19,10 +19,10 @@ class StoreMethodsTest extends HistoryFixture {
 
     private List<String> list(String parameters) {
         JsonNode page = rpc.result("kv.list", "{" + parameters + "}");
-        List<String> keys = new ArrayList<>(page.findValuesAsText("key"));
+        List<String> keys = new ArrayList<>(page.findValuesAsString("key"));
         while (page.has("next")) {
             page = rpc.result("kv.list", "{" + parameters + ",'after':" + page.get("next") + "}");
-            keys.addAll(page.findValuesAsText("key"));
+            keys.addAll(page.findValuesAsString("key"));
         }
         return keys;
     }
@@ -35,8 +35,8 @@ class StoreMethodsTest extends HistoryFixture {
             JsonNode page = rpc.result(
                     "kv.watch", "{" + parameters + ",'fromHeight':" + height + ",'fromIndex':" + index + "}");
             page.get("changes")
-                    .forEach(change -> changes.add(change.get("key").asText() + "="
-                            + change.path("valueHex").asText("deleted")));
+                    .forEach(change -> changes.add(change.get("key").asString() + "="
+                            + change.path("valueHex").asString("deleted")));
             height = page.get("nextHeight").asLong();
             index = page.get("nextIndex").asInt();
         }
@@ -89,7 +89,7 @@ class StoreMethodsTest extends HistoryFixture {
         }
         assertThat(rpc.result("kv.watch", "['',1]").get("nextHeight").asLong()).isEqualTo(1_001);
         rpc.node.prune(50);
-        assertThat(rpc.error("kv.watch", "['',1]").get("message").asText()).contains("was pruned");
+        assertThat(rpc.error("kv.watch", "['',1]").get("message").asString()).contains("was pruned");
     }
 
     @Test
@@ -99,10 +99,10 @@ class StoreMethodsTest extends HistoryFixture {
                         rpc.error("kv.put", "{'key':'k','value':'x','ifAbsent':true}"),
                         rpc.error("kv.put", "{'key':'k','value':'x','ifValue':''}"),
                         rpc.error("kv.delete", "{'key':'k','ifValueHex':''}")))
-                .allMatch(error -> error.at("/data/code").asText().equals("VALUE_MISMATCH"));
+                .allMatch(error -> error.at("/data/code").asString().equals("VALUE_MISMATCH"));
         rpc.result("kv.put", "{'key':'k','value':'x','ifValueHex':'ff'}");
         rpc.result("kv.delete", "['k','x']");
-        assertThat(rpc.error("kv.delete", "['k']").at("/data/code").asText()).isEqualTo("NO_SUCH_KEY");
+        assertThat(rpc.error("kv.delete", "['k']").at("/data/code").asString()).isEqualTo("NO_SUCH_KEY");
     }
 
     @Test
@@ -118,7 +118,8 @@ class StoreMethodsTest extends HistoryFixture {
             {"kv.watch", "{'fromIndex':1}", "fromHeight"}
         };
         for (String[] bad : cases) {
-            assertThat(rpc.error(bad[0], bad[1]).at("/data/parameter").asText()).isEqualTo(bad[2]);
+            assertThat(rpc.error(bad[0], bad[1]).at("/data/parameter").asString())
+                    .isEqualTo(bad[2]);
         }
         assertThat(rpc.node.submitted()).isEmpty();
     }

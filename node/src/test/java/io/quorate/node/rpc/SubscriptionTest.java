@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.network.http.HttpLimits;
@@ -32,6 +31,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** JSON-RPC over WebSocket at {@code /} (rpc.md; limits.md, HTTP). */
 class SubscriptionTest {
@@ -80,10 +80,10 @@ class SubscriptionTest {
             for (int height = 2; height < 300; height++) {
                 JsonNode received = socket.notification();
                 assertThat(received.get("subscription")).isEqualTo(answer.at("/result/subscription"));
-                assertThat(received.get("topic").textValue()).isEqualTo("blocks");
+                assertThat(received.get("topic").stringValue()).isEqualTo("blocks");
                 assertThat(received.get("height").intValue()).isEqualTo(height);
                 assertThat(received.get("index").intValue()).isZero();
-                assertThat(received.at("/event/id").textValue()).hasSize(64);
+                assertThat(received.at("/event/id").stringValue()).hasSize(64);
             }
         }
     }
@@ -136,7 +136,7 @@ class SubscriptionTest {
                                 .has("error"))
                         .isTrue();
                 socket.call("subscribe", "{'topic':'events','module':'staking','fromHeight':" + next + "}");
-                assertThat(socket.notification().at("/event/fields/key").textValue())
+                assertThat(socket.notification().at("/event/fields/key").stringValue())
                         .isEqualTo("after");
             }
         }
@@ -187,8 +187,8 @@ class SubscriptionTest {
                     .get("error");
 
             assertThat(error.get("code").intValue()).isEqualTo(-32602);
-            assertThat(error.at("/data/parameter").textValue()).isEqualTo("fromHeight");
-            assertThat(error.get("message").textValue())
+            assertThat(error.at("/data/parameter").stringValue()).isEqualTo("fromHeight");
+            assertThat(error.get("message").stringValue())
                     .contains("must be at least 6: older blocks were pruned on this node");
             assertThat(socket.call("subscribe", "{'topic':'blocks','fromHeight':6}")
                             .at("/result/fromHeight")
@@ -216,7 +216,7 @@ class SubscriptionTest {
                     .isEqualTo(8);
             assertThat(socket.call("subscribe", "['blocks',1]")
                             .at("/error/message")
-                            .textValue())
+                            .stringValue())
                     .contains("must be at least 8");
         }
     }
@@ -254,29 +254,29 @@ class SubscriptionTest {
             String bob = DevelopmentKeys.BOB.operator().publicKey().toHex();
             String finality = socket.call("subscribe", "['finality']")
                     .at("/result/subscription")
-                    .textValue();
+                    .stringValue();
             String mine = socket.call(
                             "subscribe",
                             "{'topic':'transactions','sender':'" + alice.toUpperCase(java.util.Locale.ROOT) + "'}")
                     .at("/result/subscription")
-                    .textValue();
+                    .stringValue();
             socket.call("subscribe", "{'topic':'transactions','sender':'" + bob + "'}");
             String evidence = socket.call("subscribe", "['evidence']")
                     .at("/result/subscription")
-                    .textValue();
-            String txId = rpc.result("kv.put", "['k','v']").get("txId").textValue();
+                    .stringValue();
+            String txId = rpc.result("kv.put", "['k','v']").get("txId").stringValue();
             seal(rpc.node, event("validator.slashed", "name", "bob", "penalty", "5"));
 
             Map<String, JsonNode> received = new TreeMap<>();
             while (received.size() < 3) {
                 JsonNode one = socket.notification();
-                received.put(one.get("subscription").textValue(), one);
+                received.put(one.get("subscription").stringValue(), one);
             }
             assertThat(received.keySet()).containsExactlyInAnyOrder(finality, mine, evidence);
-            assertThat(of(received, mine).at("/event/txId").textValue()).isEqualTo(txId);
+            assertThat(of(received, mine).at("/event/txId").stringValue()).isEqualTo(txId);
             assertThat(of(received, mine).at("/event/ok").booleanValue()).isTrue();
-            assertThat(of(received, evidence).at("/event/name").textValue()).isEqualTo("validator.slashed");
-            assertThat(of(received, evidence).at("/event/validator").textValue())
+            assertThat(of(received, evidence).at("/event/name").stringValue()).isEqualTo("validator.slashed");
+            assertThat(of(received, evidence).at("/event/validator").stringValue())
                     .isEqualTo("bob");
             assertThat(of(received, evidence).at("/event/penalty").intValue()).isEqualTo(5);
             assertThat(of(received, finality).get("height").intValue()).isEqualTo(2);
@@ -295,7 +295,7 @@ class SubscriptionTest {
             socket.call("subscribe", "['blocks']");
             String second = socket.call("subscribe", "['blocks']")
                     .at("/result/subscription")
-                    .textValue();
+                    .stringValue();
             assertThat(socket.call("unsubscribe", "['1']")
                             .at("/result/unsubscribed")
                             .booleanValue())
@@ -306,8 +306,8 @@ class SubscriptionTest {
                     .isFalse();
             seal(rpc.node);
             seal(rpc.node);
-            assertThat(socket.notification().get("subscription").textValue()).isEqualTo(second);
-            assertThat(socket.notification().get("subscription").textValue()).isEqualTo(second);
+            assertThat(socket.notification().get("subscription").stringValue()).isEqualTo(second);
+            assertThat(socket.notification().get("subscription").stringValue()).isEqualTo(second);
         }
     }
 
@@ -326,7 +326,7 @@ class SubscriptionTest {
             };
             for (String[] row : rows) {
                 JsonNode error = socket.call("subscribe", row[0]).get("error");
-                assertThat(error.at("/data/parameter").textValue()).as(row[0]).isEqualTo(row[1]);
+                assertThat(error.at("/data/parameter").stringValue()).as(row[0]).isEqualTo(row[1]);
             }
             assertThat(rpc.error("subscribe", "['blocks']").get("code").intValue())
                     .as("over HTTP")
@@ -348,7 +348,7 @@ class SubscriptionTest {
                         .isEqualTo(-32010);
                 second.call("subscribe", "['blocks']");
                 JsonNode over = second.call("subscribe", "['blocks']");
-                assertThat(over.at("/error/message").textValue()).contains("3");
+                assertThat(over.at("/error/message").stringValue()).contains("3");
                 first.call("unsubscribe", "['1']");
                 assertThat(second.call("subscribe", "['blocks']").has("result")).isTrue();
             }

@@ -1,7 +1,5 @@
 package io.quorate.node.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,6 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A WebSocket client that separates responses, events and progress notifications. Not thread-safe. */
 public final class TestSocket implements AutoCloseable {
@@ -65,7 +65,7 @@ public final class TestSocket implements AutoCloseable {
             text.append(data);
             if (last) {
                 JsonNode message = RpcHarness.parse(text.toString());
-                (message.path("method").asText().equals("progress") ? progress : messages).add(message);
+                (message.path("method").asString().equals("progress") ? progress : messages).add(message);
                 text.setLength(0);
             }
             if (reading) {
@@ -146,7 +146,7 @@ public final class TestSocket implements AutoCloseable {
     /** The parameters of the next notification. */
     public JsonNode notification() {
         JsonNode message = notifications.isEmpty() ? next() : notifications.remove();
-        if (!message.path("method").asText().equals("subscription")) {
+        if (!message.path("method").asString().equals("subscription")) {
             throw new AssertionError("not a notification: " + message);
         }
         return message.get("params");

@@ -2,7 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Tokens;
@@ -25,6 +24,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Serves the RPC to callers with tokens. */
 public abstract class TokenFixture {

@@ -3,7 +3,6 @@ package io.quorate.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.rpc.TokenAnswers.TokenList;
 import io.quorate.node.rpc.access.Scope;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** rpc-access.md, Scopes and rpc-access.md, Tokens. All calls come over the loopback, as behind a plain proxy. */
 class TokenScopesTest extends TokenFixture {
@@ -104,12 +104,12 @@ class TokenScopesTest extends TokenFixture {
 
         assertThat(createUntil(OPERATOR, "past", Instant.EPOCH)
                         .at("/error/message")
-                        .asText())
+                        .asString())
                 .contains("must be in the future");
         for (JsonNode refused : List.of(
                 createUntil("brief", "longer", expiry.plusMillis(1)),
                 call("brief", "token.create", "['endless','" + Tokens.hash(secret("endless")) + "',['read']]"))) {
-            assertThat(refused.at("/error/message").asText()).contains("cannot outlive", expiry.toString());
+            assertThat(refused.at("/error/message").asString()).contains("cannot outlive", expiry.toString());
         }
         assertThat(createUntil("brief", "equal", expiry).has("result")).isTrue();
     }
@@ -131,10 +131,11 @@ class TokenScopesTest extends TokenFixture {
                         .build())
                 .body());
 
-        assertThat(call(OPERATOR, "token.list", "[]").findValuesAsText("name")).containsExactly("other");
+        assertThat(call(OPERATOR, "token.list", "[]").findValuesAsString("name"))
+                .containsExactly("other");
         assertThat(List.of(answers.get(1), answers.get(2))).allSatisfy(refused -> {
             assertThat(refused.at("/error/code").intValue()).isEqualTo(DENIED);
-            assertThat(refused.at("/error/message").asText()).contains("the token was revoked");
+            assertThat(refused.at("/error/message").asString()).contains("the token was revoked");
         });
     }
 
@@ -156,7 +157,7 @@ class TokenScopesTest extends TokenFixture {
                 .contains(Tokens.hash(secret("kept")))
                 .doesNotContain(secret("kept"));
         JsonNode list = call(OPERATOR, "token.list", "[]");
-        assertThat(list.findValuesAsText("name")).containsExactly("kept");
+        assertThat(list.findValuesAsString("name")).containsExactly("kept");
         assertThat(list.toString()).doesNotContain(Tokens.hash(secret("kept")));
         assertThat(post(Tokens.hash(secret("kept")), "chain.head", "[]").statusCode())
                 .isEqualTo(401);
@@ -211,7 +212,7 @@ class TokenScopesTest extends TokenFixture {
 
         JsonNode narrowed = change("brief", "ci", "'scopes':['read']").path("result");
         assertThat(narrowed.path("expiresMillis").longValue()).isEqualTo(expiry.toEpochMilli());
-        assertThat(narrowed.path("createdBy").asText()).isEqualTo("operator,brief");
+        assertThat(narrowed.path("createdBy").asString()).isEqualTo("operator,brief");
         assertThat(List.of(change("brief", "brief", later), change("brief", "endless", "'scopes':['admin']")))
                 .allSatisfy(refused -> assertThat(refused.toString()).contains("cannot outlive"));
 
@@ -237,7 +238,7 @@ class TokenScopesTest extends TokenFixture {
                 "is required", call(OPERATOR, "token.create", "{'name':'ci','scopes':['admin']}"));
 
         problems.forEach((problem, answer) ->
-                assertThat(answer.at("/error/message").asText()).contains(problem));
+                assertThat(answer.at("/error/message").asString()).contains(problem));
         assertThat(call(OPERATOR, "token.list", "[]")).isEqualTo(before);
     }
 
@@ -263,7 +264,7 @@ class TokenScopesTest extends TokenFixture {
         change(OPERATOR, "waiting", "'scopes':['read']");
         for (int run = 0; run < 2; run++) {
             JsonNode list = call("kept", "token.list", "[]");
-            assertThat(list.findValuesAsText("name")).containsExactly("kept", "waiting");
+            assertThat(list.findValuesAsString("name")).containsExactly("kept", "waiting");
             assertThat(list.at("/result/disabled")).hasToString("[\"waiting\"]");
             assertThat(post("waiting", "chain.head", "[]").statusCode()).isEqualTo(401);
             stop();
@@ -297,7 +298,7 @@ class TokenScopesTest extends TokenFixture {
                 call(OPERATOR, "token.revoke", "['operator']"), "restart the node");
 
         problems.forEach((answer, problem) ->
-                assertThat(answer.at("/error/message").asText()).contains(problem));
+                assertThat(answer.at("/error/message").asString()).contains(problem));
         assertThat(call(OPERATOR, "token.list", "[]").at("/result/tokens")).hasSize(1);
         assertThat(call("ci", "token.list", "[]").at("/error/code").intValue()).isEqualTo(DENIED);
     }

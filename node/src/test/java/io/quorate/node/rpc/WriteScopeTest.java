@@ -2,7 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.node.rpc.methods.MemberInstance;
 import io.quorate.protocol.port.ReadableState;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** rpc-access.md, Scopes: the scope {@code write}. */
 class WriteScopeTest extends TokenFixture {
@@ -26,7 +26,7 @@ class WriteScopeTest extends TokenFixture {
     void register() {
         instanceKey = call(OPERATOR, "system.register", "['shop', ['shop-']]")
                 .at("/result/publicKey")
-                .asText();
+                .asString();
         create("shop", "['write:shop']");
     }
 
@@ -104,7 +104,7 @@ class WriteScopeTest extends TokenFixture {
 
         call(OPERATOR, method, params);
 
-        assertThat(write.join().at("/error/message").asText()).contains(problem);
+        assertThat(write.join().at("/error/message").asString()).contains(problem);
     }
 
     @Test
@@ -131,7 +131,7 @@ class WriteScopeTest extends TokenFixture {
         call(OPERATOR, "token.revoke", "['shop']");
         call(OPERATOR, "system.register", "{'instanceId':'shop','newKey':true}");
 
-        assertThat(write.join().at("/error/message").asText()).contains("the token was revoked");
+        assertThat(write.join().at("/error/message").asString()).contains("the token was revoked");
     }
 
     @Test
@@ -146,11 +146,11 @@ class WriteScopeTest extends TokenFixture {
         String delegate = "{'instanceId':'shop','delegate':true}";
         JsonNode registered = call(OPERATOR, "system.register", delegate).path("result");
 
-        assertThat(registered.path("instanceId").asText()).startsWith("alice/shop.node-");
+        assertThat(registered.path("instanceId").asString()).startsWith("alice/shop.node-");
         assertThat(call(OPERATOR, "system.register", delegate).path("result").has("txId"))
                 .isFalse();
         assertThat(sender("shop", "kv.put", "['shop-mode', 'open']"))
-                .isEqualTo(registered.path("publicKey").asText())
+                .isEqualTo(registered.path("publicKey").asString())
                 .isNotEqualTo(instanceKey);
         assertRefused("shop", "mode", "NOT_OWNER", "must begin with \"alice/shop-\"");
         call(OPERATOR, "system.revoke", "['shop']");
@@ -161,7 +161,7 @@ class WriteScopeTest extends TokenFixture {
     void aTokenNamesOneInstanceWhichMustBeRegistered() {
         assertThat(create("two", "['write:shop', 'write:other']")
                         .at("/error/message")
-                        .asText())
+                        .asString())
                 .contains("only one instance");
         create("other", "['write:other']");
         assertRefused("other", "shop-mode", "NOT_REGISTERED", "quorate instance register");
@@ -171,8 +171,8 @@ class WriteScopeTest extends TokenFixture {
         int submitted = rpc.node.submitted().size();
         for (String method : List.of("kv.put", "kv.delete")) {
             JsonNode error = call(token, method, "['" + key + "', 'v']").path("error");
-            assertThat(error.at("/data/code").asText()).isEqualTo(code);
-            assertThat(error.path("message").asText()).contains(message);
+            assertThat(error.at("/data/code").asString()).isEqualTo(code);
+            assertThat(error.path("message").asString()).contains(message);
         }
         assertThat(rpc.node.submitted()).hasSize(submitted);
     }
@@ -192,7 +192,7 @@ class WriteScopeTest extends TokenFixture {
         }
         assertThat(create("odd", "['vote:write:alice/shop']")
                         .at("/error/message")
-                        .asText())
+                        .asString())
                 .contains("is not a scope");
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.sdk;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.apps.log.client.AppendConditions;
 import io.quorate.apps.log.client.BatchAppender;
 import io.quorate.apps.log.client.LogAnswers;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Signs with the caller's key. A retry submits the same transaction, so it is safe at any node. */
 final class KeySigning implements Signing {

@@ -1,6 +1,5 @@
 package io.quorate.sdk;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.KvAnswers.ChangePage;
 import io.quorate.api.text.Quoted;
@@ -16,6 +15,7 @@ import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.Bytes;
 import java.util.Objects;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The key-value store. A key has the form {@code MEMBER/NAME} and up to 256 bytes, and a value up to 32 KiB. Every member can read a key, but

@@ -1,6 +1,5 @@
 package io.quorate.sdk;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.KvAnswers.KeyPage;
 import io.quorate.client.QuorateClient;
@@ -8,6 +7,7 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The keys that begin with a prefix, as a node reports them. It holds one page at a time, so iterating can throw a {@link QuorateException}.

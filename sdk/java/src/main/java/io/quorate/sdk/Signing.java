@@ -1,12 +1,12 @@
 package io.quorate.sdk;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.apps.log.client.AppendConditions;
 import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.NewEntry;
 import io.quorate.chain.module.Operation;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Has writes signed and finalized, and proves their outcomes. Every method throws {@link QuorateException} otherwise. Thread-safe. */
 interface Signing {

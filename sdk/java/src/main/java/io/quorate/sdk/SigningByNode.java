@@ -1,6 +1,5 @@
 package io.quorate.sdk;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
@@ -20,6 +19,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Has a node sign. Each attempt is a new transaction, so only an append, which its id protects, is repeated after an unknown outcome. */
 final class SigningByNode implements Signing {

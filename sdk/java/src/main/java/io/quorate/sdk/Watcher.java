@@ -1,12 +1,12 @@
 package io.quorate.sdk;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.KvAnswers.ChangePage;
 import io.quorate.api.rpc.KvAnswers.KeyChange;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Follows the changes of the keys that begin with a prefix. It returns each once and in order, also if it has to change to another node.

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.http.HttpRoute;
 import io.quorate.api.http.ProxyException;
@@ -30,6 +29,7 @@ import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The cases that all four clients share (sdk/input-cases.json). No test contacts a host that they name. */
 class SharedCasesTest {
@@ -51,12 +51,12 @@ class SharedCasesTest {
     }
 
     private static String text(JsonNode given, String key) {
-        return given.path(key).asText();
+        return given.path(key).asString();
     }
 
     private static Map<String, String> environment(JsonNode given) {
         Map<String, String> environment = new TreeMap<>();
-        given.path("environment").forEachEntry((name, value) -> environment.put(name, value.asText()));
+        given.path("environment").forEachEntry((name, value) -> environment.put(name, value.asString()));
         return environment;
     }
 

@@ -3,8 +3,6 @@ package io.quorate.client;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.SourceContext;
 import io.quorate.api.application.Applications;
@@ -49,6 +47,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The vectors of encodings.md: transactions, trees, hashes and genesis files. */
 final class EncodingVectors {

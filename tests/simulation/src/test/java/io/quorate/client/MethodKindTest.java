@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.rpc.MethodKind;
 import io.quorate.node.rpc.RpcHarness;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Generates and checks the tables by which the clients decide whether to repeat a call. */
 class MethodKindTest {
@@ -98,10 +98,10 @@ class MethodKindTest {
             assertThat(methods)
                     .hasSize(DeclaredMethod.ALL.size())
                     .allSatisfy(method -> assertThat(
-                                    FailoverCall.kindOf(method.get("name").textValue()) == MethodKind.READ)
-                            .as(method.get("name").textValue())
+                                    FailoverCall.kindOf(method.get("name").stringValue()) == MethodKind.READ)
+                            .as(method.get("name").stringValue())
                             .isEqualTo(method.get("params")
-                                    .findValuesAsText("name")
+                                    .findValuesAsString("name")
                                     .contains("consistency")));
         }
     }

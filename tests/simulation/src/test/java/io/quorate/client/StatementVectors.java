@@ -4,7 +4,6 @@ import static io.quorate.modules.proto.ApprovalsProto.Choice.APPROVE;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.REJECT;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.WITHDRAW;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.crypto.signature.SignatureScheme;
@@ -21,6 +20,7 @@ import io.quorate.modules.statements.VoteSignature;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Versions, openings and votes on both sides of each rule of their form, and the statements that are signed for them.

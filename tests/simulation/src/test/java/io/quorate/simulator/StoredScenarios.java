@@ -1,10 +1,7 @@
 package io.quorate.simulator;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import io.quorate.apps.approvals.simulation.ApprovalsSimulation;
 import io.quorate.apps.log.simulation.LogSimulation;
 import io.quorate.simulator.plan.Plan;
@@ -18,6 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Scenarios as JSON files. Unlike a seed, a file keeps its meaning when the generator changes. */
 public final class StoredScenarios {
@@ -26,12 +27,15 @@ public final class StoredScenarios {
     private static final String SUFFIX = ".json";
 
     private static final ObjectMapper JSON = JsonMapper.builder()
-            .addModule(new Jdk8Module())
             .addMixIn(Fault.class, Typed.class)
             .registerSubtypes(faultKinds().toArray(Class<?>[]::new))
             .addMixIn(Motion.class, TypedMotion.class)
             .registerSubtypes(Motion.class.getPermittedSubclasses())
-            .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+            .changeDefaultVisibility(visible -> visible.withIsGetterVisibility(Visibility.NONE))
+            .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
+            .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            // A component that was added after a file was stored is zero or false in it.
+            .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .build();
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "fault")
@@ -58,11 +62,7 @@ public final class StoredScenarios {
 
     /** Reads the scenario {@code directory/name}. */
     public static Scenario read(String name) {
-        try {
-            return JSON.readValue(HOME.resolve(name + SUFFIX).toFile(), Scenario.class);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return JSON.readValue(HOME.resolve(name + SUFFIX), Scenario.class);
     }
 
     /** The names of the files of the stored plans, each as {@code NAME-SEED.plan}. */

@@ -1,7 +1,5 @@
 package io.quorate.client;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.apps.approvals.client.ApprovalResult.Cause;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.proto.ApprovalsProto.Lapse;
@@ -9,6 +7,8 @@ import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.modules.proto.ApprovalsProto.Subject;
 import io.quorate.protocol.receipt.Check;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A case of approvals.json. Its question may be changed until one of the last methods states the answer. */
 record ApprovalCase(ObjectNode vector) {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.json.Json;
 import io.quorate.apps.log.client.AppendConditions;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** consistency.md, Clients: an append whose outcome is unknown, against nodes that answer by a script. */
 class AppendFailoverTest {
@@ -52,10 +52,10 @@ class AppendFailoverTest {
         server.createContext("/", exchange -> {
             String answer = "'result':{'member':'" + member + "'}";
             JsonNode call = Json.read(exchange.getRequestBody().readAllBytes());
-            if (call.path("method").asText().equals("log.append")) {
+            if (call.path("method").asString().equals("log.append")) {
                 appendedAt.add(member);
                 answer = answerToAppend;
-            } else if (call.path("method").asText().equals("log.appendBatch")) {
+            } else if (call.path("method").asString().equals("log.appendBatch")) {
                 answer = answerToBatch.apply(call.get("params"));
             }
             if (!answer.equals(LOST)) {
@@ -101,10 +101,10 @@ class AppendFailoverTest {
     /** Takes one entry of each batch, and loses the answer for that with this id. */
     private String batching(String member, String lostId) throws IOException {
         return node(member, LOST, batch -> {
-            if (!batch.path("member").asText(member).equals(member)) {
+            if (!batch.path("member").asString(member).equals(member)) {
                 return "'error':{'code':-32006}";
             }
-            String id = batch.at("/entries/0/id").asText();
+            String id = batch.at("/entries/0/id").asString();
             appendedAt.add(member + " " + id);
             return id.equals(lostId)
                     ? LOST

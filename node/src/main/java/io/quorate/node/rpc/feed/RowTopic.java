@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.feed;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.JsonForm;
 import io.quorate.api.json.Parameter;
 import io.quorate.chain.module.StateReader;
@@ -10,6 +9,7 @@ import io.quorate.node.rpc.RpcException;
 import io.quorate.protocol.types.Height;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A topic of {@code subscribe} that an application adds: numbered rows of the state, from a number on. Unlike events,

@@ -1,12 +1,12 @@
 package io.quorate.node.rpc.feed;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.node.rpc.RpcJson;
 import io.quorate.protocol.limits.Lease;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A topic and the height of the next block to send. Once active, it is used by the feed's thread only. */
 final class Subscription {

@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.methods;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.json.JsonForm;
@@ -52,6 +51,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The method {@code consensus.health}, and the quorum calculator {@code consensus.quorum}. */
 final class HealthMethods {

@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.methods;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.api.json.Doc;
@@ -35,6 +34,7 @@ import io.quorate.protocol.types.Transaction;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import tools.jackson.databind.JsonNode;
 
 /** The methods {@code module.*}: calls and queries of any module, in Protobuf's JSON mapping with bytes in hex. */
 record ModuleMethods(NodeService node, StateReads reads, CallerSigners signers, SignedCalls calls) {

@@ -1,8 +1,5 @@
 package io.quorate.node.rpc.methods;
 
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.ChainFailures;
 import io.quorate.chain.module.Operation;
@@ -44,6 +41,9 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Sends operations that the node signs, and answers when they are final (rpc.md). The
@@ -383,7 +383,7 @@ public final class SignedCalls {
                     result.apply(done),
                     Map.of(
                             "txId",
-                            TextNode.valueOf(done.id().toString()),
+                            StringNode.valueOf(done.id().toString()),
                             "height",
                             LongNode.valueOf(done.height().number()),
                             "final",

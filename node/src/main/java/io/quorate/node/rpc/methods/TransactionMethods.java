@@ -1,7 +1,5 @@
 package io.quorate.node.rpc.methods;
 
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.AsOf;
@@ -32,6 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.StringNode;
 
 /** The methods {@code tx.*}: submit transactions signed by clients, and query the status of any transaction. */
 final class TransactionMethods {
@@ -225,7 +225,7 @@ final class TransactionMethods {
                 report,
                 Map.of(
                         "txId",
-                        TextNode.valueOf(report.id().toString()),
+                        StringNode.valueOf(report.id().toString()),
                         "final",
                         BooleanNode.valueOf(report.status() == TransactionStatus.EXECUTED))));
     }

@@ -1,10 +1,10 @@
 package io.quorate.node.rpc.server;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.network.http.HttpHead;
+import tools.jackson.databind.JsonNode;
 
 /** Chooses the HTTP status of a JSON-RPC response (rpc.md, HTTP status). */
 final class CallStatus {
@@ -37,7 +37,7 @@ final class CallStatus {
             return response.valueStream().allMatch(CallStatus::isRefusal);
         }
         JsonNode error = response.path("error");
-        return error.path("data").path("lagging").booleanValue()
-                || error.path("code").asInt() == ErrorCode.STALE.number();
+        return error.path("data").path("lagging").booleanValue(false)
+                || error.path("code").asInt(0) == ErrorCode.STALE.number();
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.server;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.api.json.Json;
 import io.quorate.network.http.HttpAnswer;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Serves {@code /live}, {@code /health} or {@code /ready}. Probes are not rate-limited, so concurrent ones share one

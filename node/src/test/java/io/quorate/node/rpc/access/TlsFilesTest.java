@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.netty.handler.ssl.SslContext;
 import io.quorate.client.AccessException;
 import io.quorate.client.Authorities;
@@ -40,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** rpc-access.md, TLS. */
 class TlsFilesTest {
@@ -130,7 +130,7 @@ class TlsFilesTest {
     }
 
     private static List<String> certificateProblems(RpcHarness rpc) {
-        return rpc.result("consensus.health", "[]").get("certificate").findValuesAsText("problem");
+        return rpc.result("consensus.health", "[]").get("certificate").findValuesAsString("problem");
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.quorate.benchmarks.system;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.quorate.api.json.Json;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.p2p.identity.PeerIds;
@@ -10,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.dataformat.toml.TomlMapper;
 
 /** A validator's directory, laid out as {@code quorate testnet} does it, and its loopback ports. */
 record ValidatorHome(Path directory, int port, int rpcPort, int metricsPort) {

@@ -3,7 +3,6 @@ package io.quorate.api.genesis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.application.Applications;
 import io.quorate.api.json.Json;
 import io.quorate.chain.ModuleSchemas;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * compatibility.md: a release with more built-in modules, and newer versions of them, reads a genesis file as this one
@@ -91,7 +91,7 @@ class LaterReleaseTest {
                 .withModules(FirstModules.of(Applications.modules()));
 
         assertThat(Json.read(GenesisFormat.write(genesis)).get("modules"))
-                .map(module -> module.get("name").asText() + " " + module.get("version"))
+                .map(module -> module.get("name").asString() + " " + module.get("version"))
                 .containsExactly("quorum 1", "kv 1", "approvals 1");
     }
 }

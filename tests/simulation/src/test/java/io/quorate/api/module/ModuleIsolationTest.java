@@ -66,7 +66,7 @@ class ModuleIsolationTest {
                     String[] words = query.getValue().split(" ");
                     try {
                         return StringValue.of(switch (words[0]) {
-                            case "library" -> com.fasterxml.jackson.core.JsonFactory.origin();
+                            case "library" -> tools.jackson.core.JsonFactory.origin();
                             case "service" -> "" + ServiceLoader.load(Supplier.class).findFirst().orElseThrow().get();
                             case "class" -> Class.forName(words[1]).getName();
                             case "resource" -> "" + (Probe.class.getResourceAsStream(words[1]) != null);
@@ -91,7 +91,7 @@ class ModuleIsolationTest {
 
     /** Stands for another version of a library that the node has too. */
     private static final String LIBRARY = """
-            package com.fasterxml.jackson.core;
+            package tools.jackson.core;
             public class JsonFactory { public static String origin() { return "the jar"; } }
             """;
 
@@ -198,7 +198,7 @@ class ModuleIsolationTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "com.fasterxml.jackson.databind.ObjectMapper",
+                "tools.jackson.databind.ObjectMapper",
                 "io.quorate.chain.Chain",
                 "io.quorate.modules.ModuleCatalogue",
                 "io.quorate.protocol.types.Genesis",

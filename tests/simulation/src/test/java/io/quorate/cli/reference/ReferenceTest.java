@@ -2,7 +2,6 @@ package io.quorate.cli.reference;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandModels;
 import io.quorate.node.rpc.RpcHarness;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** The pages of docs/reference are their templates, filled in from the definitions that the program itself uses. */
 class ReferenceTest {
@@ -51,10 +51,10 @@ class ReferenceTest {
         assertThat(discover()
                         .get("methods")
                         .valueStream()
-                        .filter(method -> method.get("name").asText().equals("subscribe"))
+                        .filter(method -> method.get("name").asString().equals("subscribe"))
                         .flatMap(method -> method.at("/params/0/schema/enum").valueStream()))
                 .isNotEmpty()
-                .allMatch(topic -> template.contains("- `" + topic.asText() + "`:"));
+                .allMatch(topic -> template.contains("- `" + topic.asString() + "`:"));
     }
 
     private Map<String, String> sections(String page) {

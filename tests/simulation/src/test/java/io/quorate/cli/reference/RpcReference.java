@@ -2,13 +2,13 @@ package io.quorate.cli.reference;
 
 import static java.util.stream.Collectors.joining;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.client.DeclaredMethod;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /** Renders the OpenRPC document. */
 final class RpcReference {
@@ -35,7 +35,7 @@ final class RpcReference {
     private final Map<String, Integer> commonParameters = new TreeMap<>();
 
     RpcReference(JsonNode document) {
-        document.get("methods").forEach(method -> methods.put(method.get("name").asText(), method));
+        document.get("methods").forEach(method -> methods.put(method.get("name").asString(), method));
         TYPES.forEach((name, path) -> types.put(name, resolve(List.of(path.split(" ", -1)))));
         for (JsonNode method : methods.values()) {
             method.get("params").forEach(parameter -> commonParameters.merge(parameter(parameter), 1, Integer::sum));
@@ -62,20 +62,20 @@ final class RpcReference {
         List<String> names = new ArrayList<>();
         List<String> own = new ArrayList<>();
         for (JsonNode parameter : method.get("params")) {
-            names.add(
-                    parameter.get("name").asText() + (parameter.get("required").asBoolean() ? "" : "?"));
+            names.add(parameter.get("name").asString()
+                    + (parameter.get("required").asBoolean() ? "" : "?"));
             own.add(parameter(parameter));
         }
         own.removeAll(commonParameters.keySet());
-        String scope = method.get("tags").findValuesAsText("name").stream()
+        String scope = method.get("tags").findValuesAsString("name").stream()
                 .filter(tag -> tag.startsWith("scope:"))
                 .map(tag -> tag.substring("scope:".length()))
                 .collect(joining());
         return Markdown.paragraphs(
-                "### " + method.get("name").asText(),
-                Markdown.text(method.get("summary").asText())
+                "### " + method.get("name").asString(),
+                Markdown.text(method.get("summary").asString())
                         + (scope.equals("read") ? "" : " Scope: `" + scope + "`.")
-                        + retry(method.get("name").asText(), scope),
+                        + retry(method.get("name").asString(), scope),
                 Markdown.block("(" + String.join(", ", names) + "): " + type(method.at("/result/schema"))),
                 String.join("\n", own));
     }
@@ -89,12 +89,12 @@ final class RpcReference {
     }
 
     private String parameter(JsonNode parameter) {
-        return item(parameter.get("name").asText(), type(parameter.get("schema")), parameter);
+        return item(parameter.get("name").asString(), type(parameter.get("schema")), parameter);
     }
 
     private static String item(String name, String type, JsonNode described) {
         return "- `" + name + "` (`" + type + "`): "
-                + Markdown.text(described.get("description").asText());
+                + Markdown.text(described.get("description").asString());
     }
 
     private String definition(String name) {
@@ -123,7 +123,9 @@ final class RpcReference {
         if (schema.has("items")) {
             return type(schema.get("items")) + "[]";
         }
-        return schema.has("pattern") ? "hex" : schema.path("type").asText("any").replace("integer", "int");
+        return schema.has("pattern")
+                ? "hex"
+                : schema.path("type").asString("any").replace("integer", "int");
     }
 
     private String shape(JsonNode schema) {
@@ -137,7 +139,7 @@ final class RpcReference {
     private static String label(JsonNode schema, String field) {
         return schema.path("required")
                         .valueStream()
-                        .anyMatch(name -> name.asText().equals(field))
+                        .anyMatch(name -> name.asString().equals(field))
                 ? field
                 : field + "?";
     }

@@ -2,7 +2,6 @@ package io.quorate.cli.simulate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.Program;
 import io.quorate.cli.terminal.Terminal;
@@ -37,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests {@code quorate simulate} and the replay of its traces. */
 @Tag("full")
@@ -391,12 +391,12 @@ class SimulateCommandTest {
         assertThat(report.at("/rounds")).hasSize(4);
         // A round that the faulty node leads is skipped.
         assertThat(report.at("/rounds"))
-                .filteredOn(round -> round.path("result").asText().equals("decided"))
+                .filteredOn(round -> round.path("result").asString().equals("decided"))
                 .first()
-                .extracting(round -> round.path("value").asText())
+                .extracting(round -> round.path("value").asString())
                 .isEqualTo("42");
         assertThat(report.at("/outcome/good").asBoolean()).isTrue();
-        assertThat(report.at("/outcome/fingerprint").asText()).matches("[0-9a-f]{16}");
+        assertThat(report.at("/outcome/fingerprint").asString()).matches("[0-9a-f]{16}");
     }
 
     @Test

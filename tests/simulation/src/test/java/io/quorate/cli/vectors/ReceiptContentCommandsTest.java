@@ -3,7 +3,6 @@ package io.quorate.cli.vectors;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers;
@@ -19,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** verifying.md, What a transaction said. */
 class ReceiptContentCommandsTest {
@@ -123,8 +123,8 @@ class ReceiptContentCommandsTest {
                         "call 2        kv.put {\"put\":{\"key\":\"alice/unit\"",
                         "not which member");
         JsonNode json = Json.read(verify(FULL, true).getBytes(UTF_8));
-        assertThat(json.path("sender").asText()).isEqualTo(sender);
-        assertThat(json.at("/calls/0/call/put/value").asText()).isEqualTo("3432");
+        assertThat(json.path("sender").asString()).isEqualTo(sender);
+        assertThat(json.at("/calls/0/call/put/value").asString()).isEqualTo("3432");
         assertThat(verify(vector("content: a transaction that failed"), false))
                 .containsPattern("call 1 .*\ncall 2 .*\n +failure .*no call took effect")
                 .contains("\nNO: the receipt is genuine, but its answer is \"failed\"");
@@ -148,7 +148,7 @@ class ReceiptContentCommandsTest {
         assertThat(json).matches("[ -~\n]+");
         assertThat(Json.read(json.getBytes(UTF_8))
                         .at("/calls/0/call/delete/key")
-                        .asText())
+                        .asString())
                 .isEqualTo("\nsender \u001b[2J\u009b\u202e");
     }
 }

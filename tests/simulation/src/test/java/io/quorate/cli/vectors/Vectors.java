@@ -2,9 +2,6 @@ package io.quorate.cli.vectors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
 import io.quorate.apps.approvals.client.ApprovalQuery;
@@ -31,6 +28,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the test vectors in docs/spec/vectors, and gives the Java verifier's verdict on cases of their shape. */
 public final class Vectors {
@@ -57,7 +57,7 @@ public final class Vectors {
         for (ObjectNode vector : cases) {
             if (vector.has("receipt")) {
                 int start = all.length();
-                for (String word : vector.remove("receipt").asText().split(" ")) {
+                for (String word : vector.remove("receipt").asString().split(" ")) {
                     String[] range = word.split("\\+");
                     if (range.length == 1) {
                         all.append(word);
@@ -80,7 +80,7 @@ public final class Vectors {
     }
 
     static String text(JsonNode vector, String member) {
-        return vector.required(member).asText();
+        return vector.required(member).asString();
     }
 
     static byte[] bytes(JsonNode vector, String member) {
@@ -100,8 +100,7 @@ public final class Vectors {
     public ObjectNode judge(JsonNode vector) {
         Genesis genesis = genesis(text(vector, "genesis"));
 
-        Optional<TrustedBlock> pin =
-                Optional.ofNullable(vector.path("pin").textValue()).map(TrustedBlock::parse);
+        Optional<TrustedBlock> pin = vector.path("pin").stringValueOpt().map(TrustedBlock::parse);
         if (vector.has("policy")) {
             return verdict(new ApprovalReceipts(genesis, pin).verify(receipt(vector), query(vector)));
         }

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.apps.approvals.client.ApprovalResult;
 import io.quorate.chain.module.Encoding;
@@ -49,6 +47,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The published vectors are a promise: every later version gives these verdicts on these bytes. */
 class VectorsTest {
@@ -70,7 +70,7 @@ class VectorsTest {
     @Test
     void everyCheckHasAVectorThatFailsIt() {
         assertThat(Vectors.cases("receipts"))
-                .map(vector -> vector.path("check").asText())
+                .map(vector -> vector.path("check").asString())
                 .containsAll(Stream.of(Check.values()).map(Check::id).toList());
     }
 
@@ -78,15 +78,15 @@ class VectorsTest {
     void everyOutcomeOfARequestHasAVector() {
         List<ObjectNode> cases = Vectors.cases("approvals");
         assertThat(cases)
-                .map(vector -> vector.path("cause").asText())
+                .map(vector -> vector.path("cause").asString())
                 .containsAll(Stream.of(ApprovalResult.Cause.values())
                         .map(ApprovalResult.Cause::id)
                         .toList());
         assertThat(cases)
-                .map(vector -> vector.path("status").asText())
+                .map(vector -> vector.path("status").asString())
                 .contains("WAITING", "APPROVED", "REJECTED", "LAPSED", "EXPIRED", "CANCELLED");
         assertThat(cases)
-                .map(vector -> vector.path("lapse").asText())
+                .map(vector -> vector.path("lapse").asString())
                 .contains("OPENER_KEY_STOLEN", "POLICY_AMENDED", "DEADLINE_PASSED", "LATER_ATTEMPT", "TOO_FEW_KEYS");
     }
 
@@ -291,7 +291,7 @@ class VectorsTest {
     private static List<Hash> siblings(JsonNode proof) {
         return proof.required("siblings")
                 .valueStream()
-                .map(sibling -> Hash.fromHex(sibling.asText()))
+                .map(sibling -> Hash.fromHex(sibling.asString()))
                 .toList();
     }
 }

@@ -3,8 +3,6 @@ package io.quorate.cli.vectors;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.cli.CommandResult;
 import java.io.IOException;
@@ -16,6 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** verifying.md, The exit status. The tests of {@code quorate-verify} run the same cases. */
 class VerifyStatusTest {
@@ -43,7 +43,7 @@ class VerifyStatusTest {
         if (!columns.get(1).isEmpty()) {
             JsonNode json = Json.read(result.out().getBytes(UTF_8));
             assertThat(json.path("proven").asBoolean()).as(line).isTrue();
-            assertThat(json.path(json.has("cause") ? "cause" : "answer").asText())
+            assertThat(json.path(json.has("cause") ? "cause" : "answer").asString())
                     .as(line)
                     .isEqualTo(columns.get(1));
         }
@@ -60,8 +60,8 @@ class VerifyStatusTest {
         Path file = Files.write(
                 directory.resolve("receipt"),
                 Vectors.bytes(vector, vector.has("exportHex") ? "exportHex" : "receiptHex"));
-        String approval = "--policy " + vector.path("policy").asText() + " --request "
-                + vector.path("request").asText()
+        String approval = "--policy " + vector.path("policy").asString() + " --request "
+                + vector.path("request").asString()
                 + vector.path("subjects")
                         .valueStream()
                         .map(subject -> " --subject " + Vectors.text(subject, "name") + "=sha256:"

@@ -2,7 +2,6 @@ package io.quorate.node.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
@@ -20,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Genesis files with the modules of the standard distribution, and their chain ids. */
 class StandardGenesisTest extends GenesisFileFixture {

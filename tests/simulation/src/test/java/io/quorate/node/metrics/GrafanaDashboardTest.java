@@ -2,7 +2,6 @@ package io.quorate.node.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.quorate.apps.approvals.node.ApprovalMetrics;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The Grafana dashboard and the Prometheus alerts in {@code config} use only metrics that exist, and keep nodes apart.
@@ -67,7 +67,7 @@ class GrafanaDashboardTest {
     private static List<String> queries() throws IOException {
         return new JsonMapper()
                 .readTree(Files.readString(CONFIG.resolve("grafana").resolve("quorate.json")))
-                .findValuesAsText("expr");
+                .findValuesAsString("expr");
     }
 
     @Test

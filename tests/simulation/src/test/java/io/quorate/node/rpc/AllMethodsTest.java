@@ -2,7 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.apps.approvals.node.ApprovalFixture;
 import io.quorate.apps.approvals.node.TestPolicy;
 import io.quorate.chain.governance.Proposals;
@@ -27,6 +26,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Calls every method of the whole program. */
 class AllMethodsTest extends LedgerRpcFixture {
@@ -77,7 +77,7 @@ class AllMethodsTest extends LedgerRpcFixture {
                 .orElseThrow();
         return RpcHarness.parse(new String(answer, StandardCharsets.UTF_8))
                 .at("/error/code")
-                .intValue();
+                .asInt();
     }
 
     @Test
@@ -85,7 +85,7 @@ class AllMethodsTest extends LedgerRpcFixture {
         rpc.result("system.register", "['a']");
         String voted = rpc.result("system.quorum.vote", "['a', 'd', 'v', 1]")
                 .get("txId")
-                .textValue();
+                .stringValue();
         TestOwners owners = new TestOwners(rpc.node);
         Proposal proposal = owners.proposal(TestOwners.setStake("alice", 5));
         List<List<String>> calls = List.of(
@@ -253,11 +253,11 @@ class AllMethodsTest extends LedgerRpcFixture {
             {"{'request':'r','amendment':'a'," + pin + "}", "request"}
         };
         for (String[] row : rows) {
-            assertThat(rpc.error("chain.receipt", row[0]).at("/data/parameter").textValue())
+            assertThat(rpc.error("chain.receipt", row[0]).at("/data/parameter").stringValue())
                     .as(row[0])
                     .isEqualTo(row[1]);
         }
-        assertThat(rpc.error("chain.receipt", "[null,null]").get("message").textValue())
+        assertThat(rpc.error("chain.receipt", "[null,null]").get("message").stringValue())
                 .endsWith("exactly one of \"decision\", \"key\", \"tx\", \"policy\" and \"log\"");
     }
 }

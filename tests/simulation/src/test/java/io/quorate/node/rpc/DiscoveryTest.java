@@ -2,8 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code rpc.discover}: an OpenRPC document of all methods (rpc.md). */
 class DiscoveryTest {
@@ -123,7 +123,7 @@ class DiscoveryTest {
         try (RpcHarness rpc = new RpcHarness(directory)) {
             List<String> checked = new ArrayList<>();
             for (JsonNode method : document(rpc).get("methods")) {
-                String name = method.get("name").textValue();
+                String name = method.get("name").stringValue();
                 JsonNode params = method.get("params");
                 for (int i = 0; i < params.size(); i++) {
                     if (params.get(i).get("required").booleanValue()) {
@@ -138,7 +138,7 @@ class DiscoveryTest {
                             fill(over, other);
                         }
                         over.put(
-                                params.get(i).get("name").textValue(),
+                                params.get(i).get("name").stringValue(),
                                 schema.get("maximum").longValue() + 1);
                         JsonNode error = rpc.error(name, over.toString());
                         assertThat(error.at("/data/parameter"))
@@ -158,16 +158,16 @@ class DiscoveryTest {
         if (!parameter.get("required").booleanValue()) {
             return;
         }
-        String name = parameter.get("name").textValue();
+        String name = parameter.get("name").stringValue();
         JsonNode schema = parameter.get("schema");
-        if (schema.path("type").textValue().equals("integer")) {
-            arguments.put(name, schema.path("minimum").longValue());
-        } else if (schema.at("/items/type").asText().equals("string")) {
+        if (schema.path("type").asString().equals("integer")) {
+            arguments.put(name, schema.path("minimum").asLong());
+        } else if (schema.at("/items/type").asString().equals("string")) {
             arguments.putArray(name).add("00");
         } else if (schema.has("enum")) {
             arguments.set(name, schema.get("enum").get(0));
         } else {
-            arguments.put(name, "00".repeat(Math.max(1, schema.path("minLength").intValue() / 2)));
+            arguments.put(name, "00".repeat(Math.max(1, schema.path("minLength").asInt() / 2)));
         }
     }
 
@@ -176,8 +176,8 @@ class DiscoveryTest {
     void everyMethodDeclaresTheErrorOverloadedOnce() {
         try (RpcHarness rpc = new RpcHarness(directory)) {
             for (JsonNode method : document(rpc).get("methods")) {
-                assertThat(method.get("errors").findValuesAsText("$ref"))
-                        .as(method.get("name").textValue())
+                assertThat(method.get("errors").findValuesAsString("$ref"))
+                        .as(method.get("name").stringValue())
                         .contains("#/components/errors/OVERLOADED")
                         .doesNotHaveDuplicates();
             }
@@ -190,7 +190,7 @@ class DiscoveryTest {
             JsonNode document = document(rpc);
             for (JsonNode method : document.get("methods")) {
                 for (JsonNode error : method.get("errors")) {
-                    String pointer = error.get("$ref").textValue().substring(1);
+                    String pointer = error.get("$ref").stringValue().substring(1);
                     assertThat(document.at(pointer).path("code").isInt())
                             .as(pointer)
                             .isTrue();

@@ -2,9 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.application.Applications;
 import io.quorate.api.version.BuildInfo;
 import io.quorate.apps.approvals.node.ApprovalFixture;
@@ -51,6 +48,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Compares the OpenRPC document, and answers of each method, with golden files. An answer must have all that was recorded, in
@@ -135,7 +135,7 @@ class GoldenAnswersTest {
     }
 
     private String textOf(String method, String params, String pointer) {
-        return RpcHarness.parse(call(method, params)).at("/result" + pointer).asText();
+        return RpcHarness.parse(call(method, params)).at("/result" + pointer).asString();
     }
 
     private String signed(Operation... operations) {
@@ -207,9 +207,9 @@ class GoldenAnswersTest {
         if (actual instanceof ObjectNode object) {
             object.retain(recorded.propertyStream().map(Map.Entry::getKey).toList());
             if (object.path("findings") instanceof ArrayNode findings) {
-                List<String> codes = recorded.path("findings").findValuesAsText("code");
+                List<String> codes = recorded.path("findings").findValuesAsString("code");
                 findings.removeIf(
-                        finding -> !codes.contains(finding.path("code").asText()));
+                        finding -> !codes.contains(finding.path("code").asString()));
             }
             object.forEachEntry((name, value) -> removeAdditions(value, recorded.path(name)));
         }

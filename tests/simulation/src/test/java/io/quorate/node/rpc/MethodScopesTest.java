@@ -2,10 +2,10 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** rpc-access.md, Scopes: which methods of the whole program each scope allows. */
 class MethodScopesTest extends TokenFixture {
@@ -13,9 +13,9 @@ class MethodScopesTest extends TokenFixture {
     private Set<String> allowedMethods(String token) {
         Set<String> allowed = new TreeSet<>();
         for (JsonNode method : call(OPERATOR, "rpc.discover", "[]").at("/result/methods")) {
-            String name = method.get("name").textValue();
+            String name = method.get("name").stringValue();
             int code =
-                    call(token, name, "{'noSuchParameter':1}").at("/error/code").intValue();
+                    call(token, name, "{'noSuchParameter':1}").at("/error/code").asInt();
             assertThat(code).as(name).isIn(DENIED, -32602);
             if (code != DENIED) {
                 allowed.add(name);

@@ -2,11 +2,11 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.protocol.types.Rejection;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** rpc-access.md, Tokens for modules: what such a token can do to the node, and which key signs for it. */
 class ModuleTokenTest extends TokenFixture {
@@ -21,7 +21,7 @@ class ModuleTokenTest extends TokenFixture {
     }
 
     private String failure(String log) {
-        return call("shop", "module.call", append(log)).at("/error/data/code").asText();
+        return call("shop", "module.call", append(log)).at("/error/data/code").asString();
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.quorate.node.rpc;
 import static io.quorate.system.fuzz.Oracles.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.network.transport.Clocks;
@@ -27,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** The bodies of JSON-RPC requests, through the methods: each gets a well-formed response and no internal error. */
 public final class RequestsTarget implements FuzzTarget {

@@ -2,7 +2,6 @@ package io.quorate.system.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.system.support.Await;
 import io.quorate.system.support.Cli;
 import io.quorate.system.support.NodeProcess;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * compatibility.md, Fixtures: this build reads what each release wrote. The script {@code record} says what that is.
@@ -139,14 +139,14 @@ class CompatibilityTest {
     private void assertThatTheLogContinues(Rpc node) throws Exception {
         Rpc shop = node.with(token("shop"));
         JsonNode repeated = shop.result("log.append", Map.of("log", "@orders", "data", "shipped", "id", "second"));
-        assertThat(repeated.required("outcome").asText()).isEqualTo("repeated");
+        assertThat(repeated.required("outcome").asString()).isEqualTo("repeated");
 
         JsonNode agreement = shop.result("log.agreement", Map.of("log", "@orders"));
         assertThat(agreement.requiredAt("/agreed/index").asLong()).isEqualTo(1);
         Map<String, Object> state = Map.of("log", "@orders", "index", 2, "digest", "02".repeat(32));
         assertThat(shop.answer("log.attest", state).toString()).contains("error", "scope");
         JsonNode attested = node.with(token("copy")).result("log.attest", state);
-        assertThat(attested.required("outcome").asText()).isEqualTo("agreed");
+        assertThat(attested.required("outcome").asString()).isEqualTo("agreed");
 
         JsonNode appended = shop.result("log.append", Map.of("log", "@orders", "data", "paid"));
         assertThat(appended.required("index").asLong()).isEqualTo(3);

@@ -3,8 +3,6 @@ package io.quorate.system.corpus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.api.application.Applications;
 import io.quorate.protocol.types.Transaction;
 import java.io.IOException;
@@ -24,6 +22,8 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** compatibility.md, Fixtures: this build executes the recorded blocks exactly as the release that recorded them. */
 class BlockCorpusTest {
@@ -117,8 +117,8 @@ class BlockCorpusTest {
                 .map(name -> "\n  %s: recorded %s, now %s"
                         .formatted(
                                 name,
-                                recorded.path(name).asText("nothing"),
-                                now.path(name).asText("nothing")))
+                                recorded.path(name).asString("nothing"),
+                                now.path(name).asString("nothing")))
                 .collect(Collectors.joining());
         throw new AssertionError(place.get() + ":" + differences
                 + "\nThis change can fork a chain. Undo it, or let it take effect only through an upgrade.");

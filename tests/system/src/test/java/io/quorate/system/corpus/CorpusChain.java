@@ -1,8 +1,5 @@
 package io.quorate.system.corpus;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.module.LoadedChain;
 import io.quorate.api.module.ModuleJar;
@@ -40,6 +37,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Executes the blocks of a recorded chain as a node does, on a state in memory, and describes their outcomes. The
@@ -90,7 +90,7 @@ public final class CorpusChain {
     static List<Transaction> transactions(JsonNode block) {
         return block.get("transactions")
                 .valueStream()
-                .map(hex -> Transaction.fromBytes(HEX.parseHex(hex.asText())))
+                .map(hex -> Transaction.fromBytes(HEX.parseHex(hex.asString())))
                 .toList();
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.system.corpus;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Names the cases that this build has, and those that a block exercises. The schemas give operations and failures. */
 final class CorpusCoverage {
@@ -85,7 +85,7 @@ final class CorpusCoverage {
     /** The cases in the block that a chain has just executed. An operation counts only if it has succeeded. */
     static Set<String> exercised(CorpusChain chain, List<Transaction> transactions, JsonNode outcome) {
         if (outcome.has("invalid")) {
-            return Set.of("invalid block " + outcome.get("invalid").asText());
+            return Set.of("invalid block " + outcome.get("invalid").asString());
         }
         Set<String> cases = new TreeSet<>();
         for (Event event : chain.events()) {
@@ -96,7 +96,7 @@ final class CorpusCoverage {
         }
         for (int index = 0; index < transactions.size(); index++) {
             String[] status =
-                    outcome.get("status of transaction " + index).asText().split(" ", -1);
+                    outcome.get("status of transaction " + index).asString().split(" ", -1);
             if (status.length == 1) {
                 cases.addAll(operations(chain, transactions.get(index)));
             } else {

@@ -3,8 +3,6 @@ package io.quorate.system.corpus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.crypto.hash.Sha256;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -17,6 +15,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** compatibility.md, Fixtures: fixtures, golden encodings and vectors are only added to. */
 class FrozenFixturesTest {

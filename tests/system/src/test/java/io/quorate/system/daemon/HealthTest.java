@@ -2,7 +2,6 @@ package io.quorate.system.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.network.LogCapture;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.system.support.Cli;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** monitor.md, Health checks: those of load balancers, orchestrators and the container image. */
 class HealthTest {
@@ -33,7 +33,7 @@ class HealthTest {
             alice.awaitStatus("/health", 503);
             JsonNode report = alice.get("/health").json();
             assertThat(report.path("healthy").asBoolean(true)).isFalse();
-            assertThat(report.path("reason").asText())
+            assertThat(report.path("reason").asString())
                     .contains("no block finalized for", "not connected: bob, charlie")
                     .doesNotContain("validator 1", "validators [");
             assertThat(alice.get("/ready").status()).isEqualTo(503);

@@ -2,7 +2,6 @@ package io.quorate.system.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.version.BuildInfo;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.system.support.MemberProcess;
@@ -15,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the options for a node's log. */
 class LogsTest {
@@ -51,13 +51,13 @@ class LogsTest {
             Set<String> detailed = new TreeSet<>();
             for (String line : node.process().out().lines().toList()) {
                 JsonNode event = Rpc.JSON.readTree(line);
-                String level = event.path("level").asText();
+                String level = event.path("level").asString();
                 assertThat(event.path("timestamp").asLong()).as(line).isPositive();
                 assertThat(level).as(line).isIn("DEBUG", "INFO", "WARN");
-                assertThat(event.path("loggerName").asText()).as(line).isNotEmpty();
-                messages.add(event.path("formattedMessage").asText());
+                assertThat(event.path("loggerName").asString()).as(line).isNotEmpty();
+                messages.add(event.path("formattedMessage").asString());
                 if (level.equals("DEBUG")) {
-                    detailed.add(event.path("loggerName").asText());
+                    detailed.add(event.path("loggerName").asString());
                 }
             }
             assertThat(messages).anyMatch(message -> message.contains("on chain cluster"));

@@ -2,7 +2,6 @@ package io.quorate.system.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.node.cluster.InProcessCluster;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** install.md, Changing settings while it runs: {@code SIGHUP} reloads all that it can, or nothing. */
 class ReloadTest {

@@ -2,7 +2,6 @@ package io.quorate.system.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto.Action;
@@ -47,6 +46,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
 
 /** reading.md: what the dashboard's pages and the commands say of blocks, transactions and decisions of one chain. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -297,7 +297,7 @@ class ChainPagesTest {
         rpc.await(
                 "alice gives up the view",
                 () -> rpc.result("consensus.recent", Map.of("rounds", 1))
-                        .findValuesAsText("kind")
+                        .findValuesAsString("kind")
                         .contains("nullify"));
         for (int attempt = 0; attempt < 10; attempt++) {
             Transaction transaction =
@@ -306,7 +306,7 @@ class ChainPagesTest {
             refusal.ifPresent(why -> assertThat(why.code()).isEqualTo("EXPIRED"));
             // The mempool soon drops it, and on a busy machine before this call, from which the node learns its expiry.
             Map<String, String> asked = Map.of("id", transaction.id().toString(), "consistency", "stale");
-            if (rpc.result("tx.get", asked).path("status").asText().equals("PENDING")) {
+            if (rpc.result("tx.get", asked).path("status").asString().equals("PENDING")) {
                 return transaction;
             }
         }

@@ -4,7 +4,6 @@ import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.application.Applications;
 import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.api.json.Json;
@@ -38,6 +37,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The dashboard in a real browser, on real nodes (monitor.md, Dashboard). */
 class DashboardBrowserTest {

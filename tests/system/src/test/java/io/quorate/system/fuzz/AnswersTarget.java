@@ -2,8 +2,6 @@ package io.quorate.system.fuzz;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers;
 import io.quorate.apps.log.client.LogAnswers;
@@ -30,6 +28,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A node's answers to the Java client. The first byte selects the call, and the rest is the body of the response. */
 final class AnswersTarget implements FuzzTarget {
@@ -101,7 +101,7 @@ final class AnswersTarget implements FuzzTarget {
                     .connection();
             String written = real.call("kv.put", Json.object().put("key", "k").put("value", "v"), Duration.ZERO)
                     .get("txId")
-                    .asText();
+                    .asString();
             ObjectNode log = Json.object().put("log", "@attested");
             Map<String, ObjectNode> parameters = Map.of(
                     "kv.get",

@@ -44,8 +44,8 @@ final class ApprovalsTarget implements FuzzTarget {
 
     /** The vectors that sign {@link #MESSAGE}. */
     private final List<SshSignature> genuine = Vectors.cases("ssh-signatures").stream()
-            .filter(vector -> vector.path("verdict").asText().equals("valid"))
-            .map(vector -> SshSignature.parse(vector.path("signature").asText()))
+            .filter(vector -> vector.path("verdict").asString().equals("valid"))
+            .map(vector -> SshSignature.parse(vector.path("signature").asString()))
             .toList();
 
     @Override

@@ -1,10 +1,10 @@
 package io.quorate.system.fuzz;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /** The checks that fuzz targets share. */
 public final class Oracles {
@@ -41,7 +41,7 @@ public final class Oracles {
     }
 
     public static void requireJsonRpc(JsonNode response) {
-        require(response.path("jsonrpc").asText().equals("2.0") && response.has("id"), "a response is JSON-RPC");
+        require(response.path("jsonrpc").asString().equals("2.0") && response.has("id"), "a response is JSON-RPC");
         require(response.has("result") != response.has("error"), "a response has a result or an error");
     }
 

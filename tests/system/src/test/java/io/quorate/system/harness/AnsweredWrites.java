@@ -2,8 +2,6 @@ package io.quorate.system.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.quorate.system.support.Await;
 import io.quorate.system.support.Rpc;
 import java.io.IOException;
@@ -18,6 +16,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ObjLongConsumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Keeps putting new keys through each validator, which may be down, and records the answers. It runs in every test network, and
@@ -117,8 +117,8 @@ public final class AnsweredWrites implements AutoCloseable {
             }
             JsonNode pending = answer.at("/error/data/txId");
             long millisLeft = (deadlineNanos - System.nanoTime()) / 1_000_000;
-            if (pending.isTextual() && millisLeft > 0) {
-                answer = call(node, "tx.wait", Map.of("id", pending.asText(), "timeoutMillis", millisLeft));
+            if (pending.isString() && millisLeft > 0) {
+                answer = call(node, "tx.wait", Map.of("id", pending.asString(), "timeoutMillis", millisLeft));
             }
             JsonNode height = answer.at("/result/height");
             if (height.isNumber()) {
@@ -225,13 +225,13 @@ public final class AnsweredWrites implements AutoCloseable {
         do {
             page = node.read("kv.list", query);
             for (JsonNode entry : page.required("entries")) {
-                String key = entry.required("key").asText();
-                assertThat(entry.path("value").asText())
+                String key = entry.required("key").asString();
+                assertThat(entry.path("value").asString())
                         .as("the value of %s at %s", key, node.name())
                         .isEqualTo(data(key, plan.bytes()));
                 heights.put(key, entry.required("height").asLong());
             }
-            query.put("after", page.path("next").asText());
+            query.put("after", page.path("next").asString());
         } while (page.hasNonNull("next"));
     }
 

@@ -2,7 +2,6 @@ package io.quorate.system.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.system.support.Rpc;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Each member appends to the shared log through its validator, and repeats its calls until they are answered. Every entry must
@@ -164,11 +164,11 @@ public final class AppendLoad implements BurstLoad {
             query.put("from", index);
             entries = node.read("log.read", query).required("entries");
             for (JsonNode entry : entries) {
-                String id = entry.path("id").asText();
+                String id = entry.path("id").asString();
                 assertThat(List.of(entry.required("index").asLong(), indexesById.getOrDefault(id, -1L)))
                         .as("the stored and the answered index of %s at %s", id, node.name())
                         .containsOnly(index++);
-                assertThat(entry.path("data").asText())
+                assertThat(entry.path("data").asString())
                         .as("the data of %s at %s", id, node.name())
                         .isEqualTo(data(id));
             }

@@ -2,7 +2,6 @@ package io.quorate.system.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.chain.module.Result;
 import io.quorate.client.Consistency;
 import io.quorate.client.QuorateClient;
@@ -33,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Records what clients write and read, and checks it against docs/concepts/consistency.md. Thread-safe. */
 final class ClientHistory {

@@ -69,7 +69,7 @@ public final class CommandLoad implements BurstLoad {
         String id = Rpc.JSON
                 .readTree(succeed("kv put " + key + " " + value + " --json", both))
                 .path("txId")
-                .asText();
+                .asString();
         assertThat(succeed("kv get " + key, both)).isEqualTo(value);
         assertThat(succeed("kv get " + key + " --consistency linearizable", both))
                 .isEqualTo(value);

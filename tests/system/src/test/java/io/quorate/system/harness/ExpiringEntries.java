@@ -2,7 +2,6 @@ package io.quorate.system.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.system.support.Rpc;
 import java.io.IOException;
 import java.util.Base64;
@@ -13,6 +12,7 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Each member appends its share of many entries to an own log that expires, as fast as its validator answers. The load tolerates no fault. It

@@ -2,7 +2,6 @@ package io.quorate.system.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.protocol.types.Genesis;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import tools.jackson.databind.JsonNode;
 
 /** Runs a {@link LinkAttacker} in place of a validator's node, and checks what the honest validators make of it. */
 public final class LinkAttack implements AutoCloseable {
@@ -99,7 +99,7 @@ public final class LinkAttack implements AutoCloseable {
             throws InterruptedException {
         List<String> names = archive.read("consensus.validators", Map.of())
                 .required("validators")
-                .findValuesAsText("name");
+                .findValuesAsString("name");
         List<String> proposers = archive
                 .readAll(
                         "chain.block",
@@ -122,7 +122,7 @@ public final class LinkAttack implements AutoCloseable {
     public static boolean namesFlood(List<? extends NodeReader> nodes, String member) throws InterruptedException {
         for (NodeReader node : nodes) {
             for (JsonNode finding : node.read("consensus.health", Map.of()).required("findings")) {
-                if (finding.path("text").asText().matches(member + " exceeded its share of .*gossip.*")) {
+                if (finding.path("text").asString().matches(member + " exceeded its share of .*gossip.*")) {
                     return true;
                 }
             }

@@ -1,13 +1,13 @@
 package io.quorate.system.harness;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import tools.jackson.core.JacksonException;
+import tools.jackson.dataformat.toml.TomlMapper;
 
 /**
  * Describes a run of the test network. testing.md, Manifests, lists the keys.
@@ -36,7 +36,7 @@ public record Manifest(
         ManifestTable top;
         try {
             top = new ManifestTable("", new TomlMapper().readTree(toml));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalArgumentException(
                     "line " + e.getLocation().getLineNr() + " is not valid TOML: " + e.getOriginalMessage(), e);
         }

@@ -1,7 +1,5 @@
 package io.quorate.system.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * A table of a manifest. It remembers which keys were asked for, so that it can refuse all others. Every method throws an
@@ -41,17 +41,17 @@ final class ManifestTable {
 
     Optional<String> text(String key) {
         JsonNode value = get(key);
-        require(value.isMissingNode() || value.isTextual(), key, "must be a string");
-        return Optional.ofNullable(value.textValue());
+        require(value.isMissingNode() || value.isString(), key, "must be a string");
+        return value.stringValueOpt();
     }
 
     List<String> texts(String key) {
         JsonNode value = get(key);
         require(
-                value.isMissingNode() || (value.isArray() && value.valueStream().allMatch(JsonNode::isTextual)),
+                value.isMissingNode() || (value.isArray() && value.valueStream().allMatch(JsonNode::isString)),
                 key,
                 "must be a list of strings");
-        return value.valueStream().map(JsonNode::textValue).toList();
+        return value.valueStream().map(JsonNode::stringValue).toList();
     }
 
     boolean flag(String key) {
@@ -77,7 +77,7 @@ final class ManifestTable {
         Map<String, String> options = new LinkedHashMap<>();
         for (String key : keys()) {
             require(get(key).isValueNode(), key, "must be a string, a number, true or false");
-            options.put(key, get(key).asText());
+            options.put(key, get(key).asString());
         }
         return options;
     }

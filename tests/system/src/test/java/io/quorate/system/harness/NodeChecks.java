@@ -2,12 +2,12 @@ package io.quorate.system.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.benchmarks.system.Metrics;
 import io.quorate.system.support.Await;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /** What must hold for honest nodes under any load and after any fault. */
 public final class NodeChecks {

@@ -1,8 +1,8 @@
 package io.quorate.system.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** What a check reads from one node. Except for {@link #readAll}, each method waits until the node has a result. */
 public interface NodeReader {

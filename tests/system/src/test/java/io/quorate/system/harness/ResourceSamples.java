@@ -1,6 +1,5 @@
 package io.quorate.system.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.benchmarks.system.Metrics;
 import io.quorate.benchmarks.system.Plot;
 import io.quorate.benchmarks.system.ProcessUsage;
@@ -29,6 +28,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
 
 /** Measures each node at fixed intervals, and keeps {@code samples.tsv} and {@code plot.svg} up to date. */
 final class ResourceSamples implements AutoCloseable {

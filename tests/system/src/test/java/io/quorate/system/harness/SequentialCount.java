@@ -2,12 +2,12 @@ package io.quorate.system.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** Counts votes as ledger.md defines it for an open electorate with a majority quorum, as simply as possible. */
 final class SequentialCount {
@@ -52,13 +52,13 @@ final class SequentialCount {
             assertThat(decision.path("votes").valueStream())
                     .as("the votes of %s at %s", topic, node.name())
                     .map(vote -> new Cast(
-                            vote.path("instanceId").asText(),
+                            vote.path("instanceId").asString(),
                             topic,
-                            vote.path("value").asText()))
+                            vote.path("value").asString()))
                     .isEqualTo(expected.getValue());
             assertThat(List.of("voteCount", "status", "result"))
                     .as("the result of %s at %s", topic, node.name())
-                    .map(field -> decision.path(field).asText())
+                    .map(field -> decision.path(field).asString())
                     .containsExactly(Integer.toString(quorum), "DECIDED", winner(expected.getValue()));
         }
     }

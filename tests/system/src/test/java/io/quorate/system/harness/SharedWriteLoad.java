@@ -2,7 +2,6 @@ package io.quorate.system.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.simulator.check.KeyValueHistory;
 import io.quorate.simulator.check.KeyValueHistory.Expected;
@@ -18,6 +17,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * consistency.md, Shared transactions: the writes that one validator signs and the linearizable reads at another have a
@@ -118,7 +118,7 @@ public final class SharedWriteLoad implements BurstLoad {
         switch (outcome(answer)) {
             case "OK" -> {
                 call.answer(answer.at("/result/created").asBoolean() ? Response.CREATED : Response.DONE, end);
-                writesByTransaction.merge(answer.requiredAt("/result/txId").asText(), 1, Integer::sum);
+                writesByTransaction.merge(answer.requiredAt("/result/txId").asString(), 1, Integer::sum);
             }
             case "VALUE_MISMATCH" -> call.answer(Response.MISMATCH, end);
             case "NO_SUCH_KEY" -> call.answer(Response.NOT_FOUND, end);
@@ -134,7 +134,7 @@ public final class SharedWriteLoad implements BurstLoad {
         switch (outcome(answer)) {
             case "OK" ->
                 history.recordRead(
-                        key, Optional.of(answer.requiredAt("/result/value").asText()), start, end);
+                        key, Optional.of(answer.requiredAt("/result/value").asString()), start, end);
             case "NOT_FOUND" -> history.recordRead(key, Optional.empty(), start, end);
             default -> {
                 assertThat(outcome(answer)).as("%s", answer).isIn("NO_ANSWER", "STALE", "OVERLOADED");
@@ -156,7 +156,7 @@ public final class SharedWriteLoad implements BurstLoad {
         }
         return Stream.of(ErrorCode.values())
                 .filter(code -> code.number() == answer.at("/error/code").asInt())
-                .map(code -> answer.at("/error/data/code").asText(code.name()))
+                .map(code -> answer.at("/error/data/code").asString(code.name()))
                 .findFirst()
                 .orElseThrow();
     }

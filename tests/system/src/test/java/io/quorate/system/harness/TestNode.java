@@ -2,7 +2,6 @@ package io.quorate.system.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.client.Authorities;
 import io.quorate.client.RpcConnection;
 import io.quorate.system.support.NodeProcess;
@@ -18,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A node that keeps its files and ports while its processes and releases change. It serves RPC over TLS. One thread controls
@@ -128,8 +128,8 @@ public final class TestNode implements NodeReader, AutoCloseable {
     public void awaitReady() throws InterruptedException {
         rpc().awaitStatus("/ready", 200);
         JsonNode health = read("consensus.health", Map.of());
-        assertThat(health.required("version").asText() + "+"
-                        + health.required("commit").asText())
+        assertThat(health.required("version").asString() + "+"
+                        + health.required("commit").asString())
                 .as("the release of %s", name())
                 .isEqualTo(release.version());
     }

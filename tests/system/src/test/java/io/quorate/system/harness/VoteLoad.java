@@ -2,7 +2,6 @@ package io.quorate.system.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.chain.members.KeyPossession;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
@@ -31,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * In each burst, concurrent clients sign the votes of one decision, and submit them to random validators. The results must equal
@@ -174,11 +174,11 @@ public final class VoteLoad implements BurstLoad {
                 LongStream.rangeClosed(1, height)
                         .mapToObj(at -> Map.of("height", at))
                         .toList())) {
-            List<String> own = new ArrayList<>(block.required("transactions").findValuesAsText("id"));
+            List<String> own = new ArrayList<>(block.required("transactions").findValuesAsString("id"));
             while (own.size() < block.required("transactionCount").asInt()) {
                 own.addAll(archive.read("chain.block", Map.of("height", block.get("height"), "offset", own.size()))
                         .required("transactions")
-                        .findValuesAsText("id"));
+                        .findValuesAsString("id"));
             }
             ids.addAll(own);
         }

@@ -172,7 +172,7 @@ class FindingRemediesTest {
                     "proposal new --json --force --set-stake validator-2=" + (200 + open.size()) + AS_OWNER));
         }
 
-        String id = Rpc.JSON.readTree(open.get(0)).path("id").asText();
+        String id = Rpc.JSON.readTree(open.get(0)).path("id").asString();
         machine.succeed(
                 Advice.await(machine.client(), "low", "open proposals").command("proposal withdraw ID", "ID", id)
                         + AS_OWNER);
@@ -261,6 +261,6 @@ class FindingRemediesTest {
                 .client()
                 .result("member.get", Map.of("name", machine.name()))
                 .at("/member/owner")
-                .asText();
+                .asString();
     }
 }

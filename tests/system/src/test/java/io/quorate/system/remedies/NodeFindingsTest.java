@@ -34,7 +34,7 @@ class NodeFindingsTest {
         return new Rpc(node)
                 .result("consensus.health", Map.of())
                 .required("findings")
-                .findValuesAsText("code");
+                .findValuesAsString("code");
     }
 
     /** Waits for a finding, and returns what {@code quorate status} then prints. */
@@ -66,7 +66,7 @@ class NodeFindingsTest {
             own.awaitStatus("/ready", 200);
             assertThat(own.get("/live").status()).isEqualTo(200);
             assertThat(own.get("/health").status()).isEqualTo(503);
-            assertThat(own.get("/health").json().path("code").asText()).isEqualTo("tombstoned");
+            assertThat(own.get("/health").json().path("code").asString()).isEqualTo("tombstoned");
             CommandResult diagnosis = Cli.run("diagnose --rpc " + dave.rpcUrl());
             assertThat(diagnosis.status()).isOne();
             assertThat(diagnosis.out()).startsWith("This validator is jailed permanently.");
@@ -144,7 +144,7 @@ class NodeFindingsTest {
         String proposed = Cli.succeed("proposal new --json --yes --stake 100 --admit " + directory.resolve("dave2.json")
                 + " --owner-key " + cluster.ownerKeyFile("alice") + rpc);
         Cli.succeed("proposal approve --yes "
-                + Rpc.JSON.readTree(proposed).path("id").asText() + " --owner-key " + cluster.ownerKeyFile("bob")
+                + Rpc.JSON.readTree(proposed).path("id").asString() + " --owner-key " + cluster.ownerKeyFile("bob")
                 + rpc);
         cluster.start("dave2");
         Cli.succeed("validator join" + basePath + rpc);

@@ -2,7 +2,6 @@ package io.quorate.system.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.version.BuildInfo;
 import io.quorate.cli.CommandResult;
 import io.quorate.node.cluster.ClusterNode;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the JSON-RPC of three nodes as an application developer uses it (rpc.md). */
 @TestInstance(Lifecycle.PER_CLASS)
@@ -47,7 +47,7 @@ class HttpTest {
     private void register(String node, String instance) throws InterruptedException {
         JsonNode result = at(node).result("system.register", Map.of("instanceId", instance));
         assertThat(result.path("registered").asBoolean()).isTrue();
-        assertThat(result.path("publicKey").asText()).hasSize(64);
+        assertThat(result.path("publicKey").asString()).hasSize(64);
         assertThat(result.path("height").asLong()).isPositive();
     }
 
@@ -120,14 +120,14 @@ class HttpTest {
         assertThat(first.path("quorumReached").asBoolean()).isFalse();
         assertThat(first.has("finalDecision")).isFalse();
         assertThat(first.path("voteCount").asInt()).isEqualTo(1);
-        assertThat(first.path("txId").asText()).hasSize(64);
+        assertThat(first.path("txId").asString()).hasSize(64);
         assertThat(second.path("voted").asBoolean()).isTrue();
         assertThat(second.path("quorumReached").asBoolean()).isTrue();
-        assertThat(second.path("finalDecision").asText()).isEqualTo("ship");
+        assertThat(second.path("finalDecision").asString()).isEqualTo("ship");
         assertThat(second.path("voteCount").asInt()).isEqualTo(2);
         assertThat(second.path("height").asLong())
                 .isGreaterThanOrEqualTo(first.path("height").asLong());
-        assertThat(third.path("error").path("data").path("code").asText())
+        assertThat(third.path("error").path("data").path("code").asString())
                 .as(third.toString())
                 .isEqualTo("DECISION_CLOSED");
         cluster.assertSameChain();
@@ -152,7 +152,7 @@ class HttpTest {
         // ledger.md: 4 -> 3
         assertThat(third.path("voteCount").asInt()).isEqualTo(3);
         assertThat(third.path("quorumReached").asBoolean()).isTrue();
-        assertThat(third.path("finalDecision").asText()).isEqualTo("blue");
+        assertThat(third.path("finalDecision").asString()).isEqualTo("blue");
     }
 
     @Test
@@ -164,8 +164,8 @@ class HttpTest {
             JsonNode error = error("alice", "system.quorum.vote", vote("twice", "once-only", value));
 
             assertThat(error.path("code").asInt()).isEqualTo(-32000);
-            assertThat(error.path("data").path("code").asText()).isEqualTo("ALREADY_VOTED");
-            assertThat(error.path("message").asText()).contains("twice").contains("voted");
+            assertThat(error.path("data").path("code").asString()).isEqualTo("ALREADY_VOTED");
+            assertThat(error.path("message").asString()).contains("twice").contains("voted");
         }
     }
 
@@ -174,8 +174,8 @@ class HttpTest {
         JsonNode error = error("bob", "system.quorum.vote", vote("nobody", "anything", "yes"));
 
         assertThat(error.path("code").asInt()).isEqualTo(-32006);
-        assertThat(error.path("data").path("code").asText()).isEqualTo("NOT_REGISTERED");
-        assertThat(error.path("message").asText()).contains("nobody").contains("system.register");
+        assertThat(error.path("data").path("code").asString()).isEqualTo("NOT_REGISTERED");
+        assertThat(error.path("message").asString()).contains("nobody").contains("system.register");
     }
 
     @Test
@@ -186,9 +186,9 @@ class HttpTest {
         JsonNode error = error("bob", "system.quorum.vote", vote("alice/at-alice", "anything", "yes"));
 
         assertThat(error.path("code").asInt()).isEqualTo(-32006);
-        assertThat(error.path("message").asText()).contains("at-alice").contains("vote where it was registered");
+        assertThat(error.path("message").asString()).contains("at-alice").contains("vote where it was registered");
         JsonNode taken = error("bob", "system.register", Map.of("instanceId", "alice/at-alice"));
-        assertThat(taken.path("data").path("code").asText()).isEqualTo("FOREIGN_NAME");
+        assertThat(taken.path("data").path("code").asString()).isEqualTo("FOREIGN_NAME");
     }
 
     @ParameterizedTest
@@ -200,7 +200,7 @@ class HttpTest {
         JsonNode error = error("alice", "system.quorum.vote", parameters);
 
         assertThat(error.path("code").asInt()).isEqualTo(-32602);
-        assertThat(error.path("message").asText()).contains("totalInstances").contains("between 1 and 1000");
+        assertThat(error.path("message").asString()).contains("totalInstances").contains("between 1 and 1000");
     }
 
     @Test
@@ -216,8 +216,8 @@ class HttpTest {
         JsonNode error = error("bob", "system.quorum.vote", second);
 
         assertThat(error.path("code").asInt()).isEqualTo(-32000);
-        assertThat(error.path("data").path("code").asText()).isEqualTo("RULES_MISMATCH");
-        assertThat(error.path("message").asText()).contains("was fixed at 5");
+        assertThat(error.path("data").path("code").asString()).isEqualTo("RULES_MISMATCH");
+        assertThat(error.path("message").asString()).contains("was fixed at 5");
     }
 
     @ParameterizedTest
@@ -233,8 +233,8 @@ class HttpTest {
         JsonNode error = error("alice", method, parameters);
 
         assertThat(error.path("code").asInt()).isEqualTo(-32602);
-        assertThat(error.path("data").path("parameter").asText()).isEqualTo(name);
-        assertThat(error.path("message").asText()).contains(message);
+        assertThat(error.path("data").path("parameter").asString()).isEqualTo(name);
+        assertThat(error.path("message").asString()).contains(message);
     }
 
     @Test
@@ -242,7 +242,7 @@ class HttpTest {
         JsonNode error = error("alice", "system.register", Map.of());
 
         assertThat(error.path("code").asInt()).isEqualTo(-32602);
-        assertThat(error.path("message").asText()).contains("instanceId").contains("is required");
+        assertThat(error.path("message").asString()).contains("instanceId").contains("is required");
     }
 
     @Test
@@ -250,7 +250,7 @@ class HttpTest {
         JsonNode answer = at("alice").post("{\"jsonrpc\": \"2.0\", \"method\":").json();
 
         assertThat(answer.path("error").path("code").asInt()).isEqualTo(-32700);
-        assertThat(answer.path("error").path("message").asText()).containsIgnoringCase("JSON");
+        assertThat(answer.path("error").path("message").asString()).containsIgnoringCase("JSON");
         assertThat(answer.path("id").isNull()).isTrue();
         assertNodesRun();
     }
@@ -260,7 +260,9 @@ class HttpTest {
         JsonNode error = error("alice", "system.quorum.vot", Map.of());
 
         assertThat(error.path("code").asInt()).isEqualTo(-32601);
-        assertThat(error.path("message").asText()).contains("system.quorum.vot").contains("\"system.quorum.vote\"?");
+        assertThat(error.path("message").asString())
+                .contains("system.quorum.vot")
+                .contains("\"system.quorum.vote\"?");
     }
 
     @Test

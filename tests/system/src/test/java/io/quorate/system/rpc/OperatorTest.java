@@ -71,7 +71,7 @@ class OperatorTest {
                                     "system.quorum.vote",
                                     Map.of("instanceId", "other", "decision", "release", "value", "yes"))
                             .at("/error/data/scope")
-                            .asText())
+                            .asString())
                     .isEqualTo("vote:validator-1/other");
         }
     }

@@ -2,7 +2,6 @@ package io.quorate.system.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandResult;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
@@ -30,6 +29,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the commands in docs/build/voting.md, and other uses of voting on the command line. */
 @TestInstance(Lifecycle.PER_CLASS)
@@ -120,9 +120,9 @@ class VotingOverRpcTest {
         succeeds("instance register pinning");
         succeeds("vote --instance pinning --decision pinned --value yes --total-instances 1");
         JsonNode head = new Rpc(cluster.node("alice")).result("chain.head", Map.of());
-        String height = " --trusted " + head.path("height").asText() + ":";
-        String right = height + head.path("id").asText();
-        String forked = height + head.path("parentId").asText();
+        String height = " --trusted " + head.path("height").asString() + ":";
+        String right = height + head.path("id").asString();
+        String forked = height + head.path("parentId").asString();
         String gate = "gate pinned --any-rules --expect yes --chain dev";
         String put = "kv put pinned value --chain dev --key-file " + keys.resolve("own.json");
 
@@ -159,9 +159,9 @@ class VotingOverRpcTest {
             file = files.findFirst().orElseThrow();
         }
         JsonNode kept = Rpc.JSON.readTree(Files.readString(file));
-        assertThat(kept.path("value").asText()).isEqualTo("red");
-        assertThat(kept.path("nonce").asText()).hasSize(64);
-        assertThat(out).doesNotContain(kept.path("nonce").asText()).doesNotContain("\"red\"");
+        assertThat(kept.path("value").asString()).isEqualTo("red");
+        assertThat(kept.path("nonce").asString()).hasSize(64);
+        assertThat(out).doesNotContain(kept.path("nonce").asString()).doesNotContain("\"red\"");
         assertThat(Rpc.JSON.readTree(out).path("decision").path("commitCount").asInt())
                 .isEqualTo(1);
 
@@ -234,7 +234,7 @@ class VotingOverRpcTest {
                 "the end of the brief ballot",
                 () -> node.result("system.get_state", Map.of("decision", "brief"))
                         .at("/decision/status")
-                        .asText()
+                        .asString()
                         .equals("EXPIRED"));
 
         assertThat(fails("decision reveal" + brief)).contains("DECISION_CLOSED");
@@ -278,7 +278,7 @@ class VotingOverRpcTest {
         assertThat(shown).doesNotContain("aubergine");
         try (Stream<Path> files = Files.list(file("asked"))) {
             Path file = files.findFirst().orElseThrow();
-            assertThat(Rpc.JSON.readTree(Files.readString(file)).path("value").asText())
+            assertThat(Rpc.JSON.readTree(Files.readString(file)).path("value").asString())
                     .isEqualTo("aubergine");
         }
     }

@@ -1,7 +1,5 @@
 package io.quorate.system.support;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.node.cluster.InProcessCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A member's {@code quorate abci} in a process of its own, with a token that has only the scopes that it needs. */
 public final class AdapterProcess implements AutoCloseable {
@@ -98,8 +98,8 @@ public final class AdapterProcess implements AutoCloseable {
 
     private String finding(String code, String part) throws IOException, InterruptedException {
         for (JsonNode finding : findings().required("findings")) {
-            if (finding.required("code").asText().equals(code)) {
-                return finding.required(part).asText();
+            if (finding.required("code").asString().equals(code)) {
+                return finding.required(part).asString();
             }
         }
         return "";

@@ -27,9 +27,9 @@ public record Advice(String text) {
         return node.result("consensus.health", Map.of())
                 .required("findings")
                 .valueStream()
-                .filter(finding -> finding.path("code").asText().equals(code))
-                .map(finding -> new Advice(finding.path("text").asText() + "; "
-                        + finding.path("remedy").asText()))
+                .filter(finding -> finding.path("code").asString().equals(code))
+                .map(finding -> new Advice(finding.path("text").asString() + "; "
+                        + finding.path("remedy").asString()))
                 .filter(advice -> advice.text().contains(words))
                 .toList();
     }

@@ -2,7 +2,6 @@ package io.quorate.system.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.node.cluster.ClusterNode;
 import java.io.IOException;
 import java.net.URI;
@@ -15,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.JsonNode;
 
 /** A real Prometheus that scrapes nodes and evaluates our alerts every second. Its instances have the nodes' names. */
 public final class AlertingPrometheus implements AutoCloseable {
@@ -57,7 +57,7 @@ public final class AlertingPrometheus implements AutoCloseable {
             JsonNode answer = Rpc.JSON.readTree(
                     http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
                             .body());
-            assertThat(answer.path("status").asText()).as("%s", answer).isEqualTo("success");
+            assertThat(answer.path("status").asString()).as("%s", answer).isEqualTo("success");
             return answer.at("/data/result");
         } catch (IOException e) {
             return Rpc.JSON.createArrayNode();

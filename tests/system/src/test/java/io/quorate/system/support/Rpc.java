@@ -2,11 +2,6 @@ package io.quorate.system.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.node.cluster.ClusterNode;
 import java.io.IOException;
 import java.net.URI;
@@ -24,6 +19,11 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A JSON-RPC client for one node that shares no code with the node. It sends the operator's token, if there is one.
@@ -93,7 +93,7 @@ public final class Rpc {
         public JsonNode json() {
             try {
                 return JSON.readTree(body);
-            } catch (JsonProcessingException e) {
+            } catch (JacksonException e) {
                 throw new AssertionError("this is no JSON: " + body, e);
             }
         }
@@ -207,7 +207,7 @@ public final class Rpc {
 
     /** A field of each validator of the current epoch, such as {@code name} or {@code publicKey}. */
     public List<String> validators(String field) throws InterruptedException {
-        return result("consensus.validators", Map.of()).path("validators").findValuesAsText(field);
+        return result("consensus.validators", Map.of()).path("validators").findValuesAsString(field);
     }
 
     /** Fails if the chain has a penalty, or if the node holds evidence for one. */
@@ -270,8 +270,8 @@ public final class Rpc {
                     "a bounded read",
                     () -> node.answer("chain.upgrade", Map.of()).has("result"));
             JsonNode block = node.result("chain.block", Map.of("height", height));
-            blocks.add(block.required("id").asText() + " with state "
-                    + block.required("stateRoot").asText());
+            blocks.add(block.required("id").asString() + " with state "
+                    + block.required("stateRoot").asString());
         }
         assertThat(blocks).as("the blocks at height %d", height).hasSize(1);
         return height;

@@ -86,7 +86,7 @@ class FirstStepsTest {
                 "dave to sign",
                 () -> dave.result("consensus.health", Map.of())
                         .path("signing")
-                        .asText()
+                        .asString()
                         .equals("SIGNING"));
         Rpc.assertSameChain(List.of(alice, dave));
         Walkthrough.assertShows(run(steps.next()), shown.next());

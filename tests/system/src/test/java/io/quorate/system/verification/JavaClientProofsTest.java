@@ -3,7 +3,6 @@ package io.quorate.system.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.sdk.Appended;
 import io.quorate.sdk.Log;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** The Java client behind a proxy that loses or forges the answers of a real node, whose log alice/old has the entries a and b. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

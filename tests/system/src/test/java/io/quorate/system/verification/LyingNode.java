@@ -1,7 +1,5 @@
 package io.quorate.system.verification;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.system.support.Rpc;
@@ -17,6 +15,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A proxy between a client and an honest node, which forges the answers that a test chooses. */
 final class LyingNode implements AutoCloseable {
@@ -66,7 +66,7 @@ final class LyingNode implements AutoCloseable {
     /** Forges answers by changing the result. */
     void change(String method, Change change) {
         lie(method, (exchange, truth) -> {
-            ObjectNode answer = truth.deepCopy();
+            ObjectNode answer = truth.asObject().deepCopy();
             answer.set("result", change.of(answer.withObject("/result")));
             body(exchange, answer.toString());
         });
@@ -113,11 +113,11 @@ final class LyingNode implements AutoCloseable {
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             JsonNode call = Rpc.JSON.readTree(exchange.getRequestBody());
-            String method = call.path("method").asText();
+            String method = call.path("method").asString();
             calls.add(method);
             JsonNode invented = dropped.get(method);
             if (invented != null) {
-                ObjectNode answer = invented.deepCopy();
+                ObjectNode answer = invented.asObject().deepCopy();
                 body(exchange, answer.set("id", call.get("id")).toString());
                 return;
             }

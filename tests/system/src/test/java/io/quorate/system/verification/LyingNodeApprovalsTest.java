@@ -2,7 +2,6 @@ package io.quorate.system.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers.EncodedReceipt;
 import io.quorate.cli.CommandResult;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * As {@link LyingNodeTest}, for approvals. In each test, a new policy needs the approvals of both Ann and Mallory, and
@@ -145,7 +145,7 @@ class LyingNodeApprovalsTest {
                 .readTree(succeed("policy amend --name weaker --accept-lock-risk --min-groups 1 --yes --json"
                         + as("mallory", policy)))
                 .at("/next/pin")
-                .asText();
+                .asString();
         for (String person : List.of("mallory", "ann")) {
             succeed("approve --amendment weaker --yes --next-pin " + next + as(person, policy));
         }
@@ -240,7 +240,7 @@ class LyingNodeApprovalsTest {
         String published =
                 succeed("policy create --yes --json --requester alice/pipeline=DIR/keystore/pipeline.json --name "
                         + name + people + " --accept-lock-risk");
-        return new Policy(name, Rpc.JSON.readTree(published).required("pin").asText());
+        return new Policy(name, Rpc.JSON.readTree(published).required("pin").asString());
     }
 
     private void request(Policy under, String name, String... approvers) {

@@ -3,9 +3,6 @@ package io.quorate.system.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
 import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers.EncodedReceipt;
@@ -51,6 +48,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.RawValue;
 
 /**
  * Tests that a client with the genesis file detects a lying node. A proxy forges the answers of a real node of the
@@ -412,7 +412,7 @@ class LyingNodeTest {
     void aReceiptOfAnotherChainIsRefused() {
         // The transaction is signed for the given chain, whatever chain the node reports.
         byzantine().change("chain.head", head -> {
-            StringBuilder header = new StringBuilder(head.get("header").asText());
+            StringBuilder header = new StringBuilder(head.get("header").asString());
             return head.put("header", header.replace(8, 72, "55".repeat(32)).toString());
         });
         String key = newKey();
@@ -464,7 +464,7 @@ class LyingNodeTest {
         byzantine().lie("chain.receipt", (exchange, truth) -> {
             boolean decision = truth.has("result")
                     && receiptIn(truth.path("result")).getEntry().getKind().equals("decision");
-            ObjectNode answer = truth.deepCopy();
+            ObjectNode answer = truth.asObject().deepCopy();
             LyingNode.body(exchange, (decision ? answer.set("result", old) : answer).toString());
         });
         assertThat(refused(runVerified(commit))).contains("only as of block ");
@@ -545,11 +545,7 @@ class LyingNodeTest {
     void malformedResultsAreRefusedWithoutGenesisToo() {
         for (String results : List.of("[]", "[\"\"]", "[\"ff\"]", "[\"xyz\"]", "[7]", "7", "[\"0100\",\"0100\"]")) {
             byzantine().change("tx.submit", result -> {
-                try {
-                    in(result, "/receipt").set("results", Rpc.JSON.readTree(results));
-                } catch (IOException e) {
-                    throw new AssertionError(e);
-                }
+                in(result, "/receipt").set("results", Rpc.JSON.readTree(results));
                 return result;
             });
             refused(runSigned("", "kv", "put", newKey(), "v"));

@@ -2,7 +2,6 @@ package io.quorate.system.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.cli.CommandResult;
 import io.quorate.node.cluster.InProcessCluster;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
 
 /** Verifies receipts of three real nodes with only the program and the genesis file. */
 @TestInstance(Lifecycle.PER_CLASS)
@@ -124,7 +124,7 @@ class ReceiptsTest {
         JsonNode proven = verified(directory, "--decision=nobody asked", "--expect=absent");
 
         assertThat(proven.path("present").asBoolean(true)).isFalse();
-        assertThat(proven.path("name").asText()).isEqualTo("nobody asked");
+        assertThat(proven.path("name").asString()).isEqualTo("nobody asked");
     }
 
     @Test
@@ -132,7 +132,7 @@ class ReceiptsTest {
     void onlyAnUnexecutedTransactionIsProvenAsUnexecuted(@TempDir Path directory) throws Exception {
         String executed = alice().result("kv.put", parameters("key", "executed", "value", "v"))
                 .path("txId")
-                .asText();
+                .asString();
         String other = "5e".repeat(32);
         // The first period for executed transactions ends with the first block.
         long expiry = alice().result("chain.block", parameters("height", 1))
@@ -148,8 +148,8 @@ class ReceiptsTest {
                 Instant.ofEpochMilli(expiry).toString());
         JsonNode proven = verified(directory, "--tx=" + other, "--expiry=" + expiry, "--expect=absent");
 
-        assertThat(proven.path("kind").asText()).isEqualTo("transaction");
-        assertThat(proven.path("name").asText()).isEqualTo(other);
+        assertThat(proven.path("kind").asString()).isEqualTo("transaction");
+        assertThat(proven.path("name").asString()).isEqualTo(other);
         assertThat(proven.path("absentIfExpiryMillis").asLong()).isEqualTo(expiry);
         Path receipt = directory.resolve("receipt");
         Wire.Receipt.Builder forged = Wire.Receipt.parseFrom(Files.readAllBytes(receipt)).toBuilder();
@@ -163,7 +163,7 @@ class ReceiptsTest {
         assertThat(verified(directory).path("ok").asBoolean()).as("it did").isTrue();
         assertThat(alice().answer("chain.receipt", parameters("tx", other, "expiryMillis", expiry + 3_600_000))
                         .at("/error/data/code")
-                        .asText())
+                        .asString())
                 .isEqualTo("TOO_EARLY");
     }
 
@@ -172,7 +172,7 @@ class ReceiptsTest {
     void transactionsAndKeysAreProvenAcrossEpochs(@TempDir Path directory) throws Exception {
         String id = alice().result("kv.put", parameters("key", "k", "value", "v"))
                 .path("txId")
-                .asText();
+                .asString();
         // By then the validator set has changed, because weights change with each epoch.
         alice().await(
                         "epoch 3",
@@ -186,9 +186,9 @@ class ReceiptsTest {
         receipt(directory, "--key", "k");
         JsonNode key = verified(directory);
 
-        assertThat(key.path("valueHex").asText()).isEqualTo("76");
-        String pin = key.path("certifiedHeight").asText() + ":"
-                + key.path("certifiedBlockId").asText();
+        assertThat(key.path("valueHex").asString()).isEqualTo("76");
+        String pin = key.path("certifiedHeight").asString() + ":"
+                + key.path("certifiedBlockId").asString();
         alice().awaitHeight(key.path("certifiedHeight").asLong() + 1);
         receipt(directory, "--key", "k", "--trusted", pin);
         CommandResult pinned = verify(directory, "--trusted", pin);
@@ -225,7 +225,7 @@ class ReceiptsTest {
         assertThat(alice().answer("chain.receipt", parameters("decision", "a", "key", "b"))
                         .path("error")
                         .path("message")
-                        .asText())
+                        .asString())
                 .contains("exactly one");
         assertThat(alice().answer("chain.receipt", parameters("tx", "00".repeat(32)))
                         .path("error")

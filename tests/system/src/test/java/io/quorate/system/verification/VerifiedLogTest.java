@@ -3,7 +3,6 @@ package io.quorate.system.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers;
@@ -43,6 +42,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** log.md, Receipts. A proxy forges the answers of a real node, whose log has the entries a, b, c and d. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -95,7 +95,7 @@ class VerifiedLogTest {
     private void forge(UnaryOperator<Receipt.Entries> change) {
         proxy.change("chain.receipt", result -> {
             Receipt real = StoredForms.receipt(
-                    HexFormat.of().parseHex(result.get("receipt").asText()));
+                    HexFormat.of().parseHex(result.get("receipt").asString()));
             Receipt.Entries claim = (Receipt.Entries) real.claim();
             if (claim.predecessors().isEmpty()) {
                 return result;
@@ -200,7 +200,7 @@ class VerifiedLogTest {
     void aFalseClaimThatEntriesWereDeletedSkipsNone(String command) {
         proxy.lie("chain.receipt", (exchange, truth) -> {
             Receipt real = StoredForms.receipt(
-                    HexFormat.of().parseHex(truth.at("/result/receipt").asText()));
+                    HexFormat.of().parseHex(truth.at("/result/receipt").asString()));
             boolean hasEarlyEntry =
                     LogRange.of(real.claim()).orElseThrow().entries().stream().anyMatch(entry -> entry.index() < 4);
             LyingNode.body(exchange, hasEarlyEntry ? BEGINS_AT_4 : truth.toString());

@@ -3,7 +3,6 @@ package io.quorate.system.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.UnprovenException;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** store.md, Verify a value. A proxy forges the answers of a real node. */
 @TestInstance(Lifecycle.PER_CLASS)
@@ -96,7 +96,7 @@ class VerifiedReadTest {
                 result -> result.put(
                         "receipt",
                         result.get("receipt")
-                                .asText()
+                                .asString()
                                 .replace(Bytes.ofText("genuine").toString(), forged)));
         assertThat(refused("alice/price")).contains("failed verification at check proof");
     }

@@ -3,7 +3,6 @@ package io.quorate.node.daemon;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.APPROVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.apps.approvals.node.TestPolicy;
 import io.quorate.apps.approvals.node.notify.TestReceiver;
 import io.quorate.cli.rpc.RpcClient;
@@ -21,6 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 /** Pinned policies and webhooks change while the node runs (notifications.md, Setting up). */
 @Tag("full")

@@ -16,7 +16,7 @@ class AppendScopeTest extends TokenFixture {
         start();
         String key = call(OPERATOR, "system.register", "['shop', ['']]")
                 .at("/result/publicKey")
-                .asText();
+                .asString();
         int before = rpc.node.submitted().size();
 
         for (String name : List.of("orders-eu", "order", "Orders", "@orders", "bob/orders", "sales", "@shared2")) {
@@ -43,7 +43,7 @@ class AppendScopeTest extends TokenFixture {
     }
 
     private int error(String method, String params) {
-        return call("shop", method, params).at("/error/code").intValue();
+        return call("shop", method, params).at("/error/code").asInt();
     }
 
     @Test
@@ -56,6 +56,6 @@ class AppendScopeTest extends TokenFixture {
     }
 
     private String refusal(String scopes) {
-        return create("shop", "[" + scopes + "]").at("/error/message").asText();
+        return create("shop", "[" + scopes + "]").at("/error/message").asString();
     }
 }

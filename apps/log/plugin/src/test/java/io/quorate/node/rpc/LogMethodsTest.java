@@ -2,8 +2,6 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.apps.log.client.LogAnswers.AppendedBatch;
@@ -26,6 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The methods {@code log.*} and the topic {@code log}, on a node with the real ledger. */
 class LogMethodsTest extends HistoryFixture {
@@ -56,15 +56,15 @@ class LogMethodsTest extends HistoryFixture {
 
         JsonNode page = rpc.result("log.read", "['a']");
 
-        assertThat(page.findValuesAsText("data")).containsExactly("x");
-        assertThat(page.findValuesAsText("dataHex")).containsExactly("78", "ff00");
+        assertThat(page.findValuesAsString("data")).containsExactly("x");
+        assertThat(page.findValuesAsString("dataHex")).containsExactly("78", "ff00");
         assertThat(page.get("next").asLong()).isEqualTo(3);
         try (TestSocket socket = new TestSocket(rpc.server.address(), "lean=true")) {
             JsonNode lean = socket.call("log.read", "['a']").at("/result/entries");
             socket.call("subscribe", "{'topic':'log','log':'a'}");
 
-            assertThat(lean.findValuesAsText("data")).containsExactly("x");
-            assertThat(lean.findValuesAsText("dataHex")).containsExactly("ff00");
+            assertThat(lean.findValuesAsString("data")).containsExactly("x");
+            assertThat(lean.findValuesAsString("dataHex")).containsExactly("ff00");
             assertThat(lean)
                     .allSatisfy(entry ->
                             assertThat(socket.notification().get("event")).isEqualTo(entry));
@@ -97,7 +97,7 @@ class LogMethodsTest extends HistoryFixture {
             }
             rpc.result("log.append", "['a','awaited']");
 
-            assertThat(socket.answer().findValuesAsText("data")).containsExactly("awaited");
+            assertThat(socket.answer().findValuesAsString("data")).containsExactly("awaited");
         }
     }
 
@@ -179,10 +179,10 @@ class LogMethodsTest extends HistoryFixture {
 
         for (int limit = 1; limit <= 6; limit++) {
             JsonNode page = rpc.result("log.list", "[null," + limit + "]");
-            List<String> listed = new ArrayList<>(page.findValuesAsText("log"));
+            List<String> listed = new ArrayList<>(page.findValuesAsString("log"));
             while (page.has("next")) {
                 page = rpc.result("log.list", "[" + page.get("next") + "," + limit + "]");
-                listed.addAll(page.findValuesAsText("log"));
+                listed.addAll(page.findValuesAsString("log"));
             }
             assertThat(listed.remove(0)).isEqualTo("@shared");
             assertThat(listed).isEqualTo(logs);
@@ -191,7 +191,7 @@ class LogMethodsTest extends HistoryFixture {
 
     @Test
     void aMisspeltSharedLogIsNotTakenForAnEmptyOne() {
-        assertThat(rpc.error("log.read", "['@none',1,1,30000]").at("/data/code").asText())
+        assertThat(rpc.error("log.read", "['@none',1,1,30000]").at("/data/code").asString())
                 .isEqualTo("NO_SUCH_LOG");
     }
 
@@ -201,8 +201,8 @@ class LogMethodsTest extends HistoryFixture {
             String more = method.equals("log.append") ? ",'data':'x'" : method.equals("log.find") ? ",'id':'x'" : "";
             JsonNode error = rpc.error(method, "{'log':'alise/a'" + more + "}");
 
-            assertThat(error.at("/data/code").asText()).as(method).isEqualTo("UNKNOWN_MEMBER");
-            assertThat(error.get("message").asText()).endsWith("did you mean alice?");
+            assertThat(error.at("/data/code").asString()).as(method).isEqualTo("UNKNOWN_MEMBER");
+            assertThat(error.get("message").asString()).endsWith("did you mean alice?");
         }
     }
 
@@ -214,7 +214,7 @@ class LogMethodsTest extends HistoryFixture {
     void anAppendSaysThatItHasCreatedALogUnlessTheCallerForbidsThat(String method, String entry) {
         assertThat(rpc.error(method, "{'log':'a','ifExists':true," + entry + "}")
                         .at("/data/code")
-                        .asText())
+                        .asString())
                 .isEqualTo("NO_SUCH_LOG");
         assertThat(rpc.node.submitted()).isEmpty();
 
@@ -234,7 +234,7 @@ class LogMethodsTest extends HistoryFixture {
                 .mapToObj(at -> "{'id':'" + at + "','data':'" + data.apply(at) + "'}")
                 .collect(Collectors.joining(","));
         return rpc.result("log.appendBatch", "['" + log + "',[" + entries + "]]")
-                .findValuesAsText("outcome");
+                .findValuesAsString("outcome");
     }
 
     @Test
@@ -244,7 +244,7 @@ class LogMethodsTest extends HistoryFixture {
         assertThat(batch("large", 9, at -> "x".repeat(20_000))).hasSize(9);
         assertThat(rpc.node.submitted()).hasSize(1 + 5);
 
-        assertThat(rpc.result("log.read", "['small']").get("entries").findValuesAsText("id"))
+        assertThat(rpc.result("log.read", "['small']").get("entries").findValuesAsString("id"))
                 .isEqualTo(IntStream.range(0, 256).mapToObj(Integer::toString).toList());
     }
 
@@ -283,7 +283,7 @@ class LogMethodsTest extends HistoryFixture {
 
         assertThat(rpc.node.submitted()).hasSize(2);
         assertThat(repeated.get("index").asInt()).isOne();
-        assertThat(repeated.get("txId").asText()).matches("0{64}");
+        assertThat(repeated.get("txId").asString()).matches("0{64}");
         assertThat(repeated.get("height"))
                 .isEqualTo(rpc.result("log.get", "['a']").at("/asOf/height"));
     }
@@ -305,7 +305,7 @@ class LogMethodsTest extends HistoryFixture {
         rpc = new RpcHarness(directory, RpcHarness.defaults(), node).withLedger();
         String data = "x".repeat(60_000);
         batch("a", 1, at -> data);
-        assertThat(rpc.error("log.append", "['a','x']").at("/data/code").asText())
+        assertThat(rpc.error("log.append", "['a','x']").at("/data/code").asString())
                 .isEqualTo("BUDGET_EXHAUSTED");
 
         assertThat(batch("a", 2, at -> data)).containsExactly("repeated");
@@ -341,7 +341,7 @@ class LogMethodsTest extends HistoryFixture {
         JsonNode error =
                 rpc.error("log.appendBatch", "{'log':'@shared','member':'bob','entries':[{'id':'1','data':''}]}");
 
-        assertThat(error.at("/data/code").asText()).isEqualTo("OTHER_MEMBER");
+        assertThat(error.at("/data/code").asString()).isEqualTo("OTHER_MEMBER");
         assertThat(rpc.node.submitted()).isEmpty();
     }
 
@@ -352,7 +352,7 @@ class LogMethodsTest extends HistoryFixture {
 
         assertThat(rpc.result("log.find", "['a','1']").get("index").asInt()).isEqualTo(2);
         assertThat(rpc.result("log.find", "['a','9']").has("index")).isFalse();
-        assertThat(rpc.error("log.find", "['a','1','alise']").at("/data/code").asText())
+        assertThat(rpc.error("log.find", "['a','1','alise']").at("/data/code").asString())
                 .isEqualTo("UNKNOWN_MEMBER");
     }
 
@@ -363,11 +363,13 @@ class LogMethodsTest extends HistoryFixture {
 
         JsonNode found = rpc.result("log.locate", "['a',260]");
 
-        assertThat(found.get("txId").asText())
+        assertThat(found.get("txId").asString())
                 .isEqualTo(rpc.node.submitted().get(1).id().toString());
         assertThat(found.get("operation").asInt()).isEqualTo(3);
-        assertThat(rpc.error("log.locate", "['a',1]").at("/data/code").asText()).isEqualTo("TRIMMED");
-        assertThat(rpc.error("log.locate", "['a',301]").get("message").asText()).contains("ends at index 300");
+        assertThat(rpc.error("log.locate", "['a',1]").at("/data/code").asString())
+                .isEqualTo("TRIMMED");
+        assertThat(rpc.error("log.locate", "['a',301]").get("message").asString())
+                .contains("ends at index 300");
     }
 
     @Test
@@ -404,7 +406,7 @@ class LogMethodsTest extends HistoryFixture {
                         ? socket.call(bad[0], bad[1])
                         : rpc.answer(("{'jsonrpc':'2.0','id':1,'method':'" + bad[0] + "','params':" + bad[1] + "}")
                                 .replace('\'', '"'));
-                assertThat(answer.at("/error/data/parameter").asText())
+                assertThat(answer.at("/error/data/parameter").asString())
                         .as(answer.toString())
                         .isEqualTo(bad[2]);
             }

@@ -2,9 +2,9 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** log.md, Append and Trim: the prefixes with which a node signs for a log of another member. */
 class LogPrefixTest extends TokenFixture {
@@ -19,9 +19,9 @@ class LogPrefixTest extends TokenFixture {
         call("shop", "log.appendBatch", "['bob/orders',[{'id':'1','data':'x'}]]");
 
         assertThat(rpc.node.submitted()).hasSize(submitted + (signs ? 2 : 0));
-        assertThat(registered.at("/result/warnings/0").asText().contains("the logs of the member bob"))
+        assertThat(registered.at("/result/warnings/0").asString().contains("the logs of the member bob"))
                 .isEqualTo(!signs);
-        assertThat(single.at("/error/message").asText().contains("--prefix @bob/orders"))
+        assertThat(single.at("/error/message").asString().contains("--prefix @bob/orders"))
                 .isEqualTo(!signs);
     }
 }

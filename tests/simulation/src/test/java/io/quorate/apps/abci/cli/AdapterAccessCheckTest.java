@@ -128,7 +128,7 @@ class AdapterAccessCheckTest extends TokenFixture {
         assertThatCode(check(OPERATOR, "@theirs")::run).doesNotThrowAnyException();
         assertThat(call(OPERATOR, "log.attest", "['@theirs',1,'" + "00".repeat(32) + "']")
                         .at("/error/message")
-                        .asText())
+                        .asString())
                 .endsWith("quorate log share @theirs --members bob,alice");
     }
 

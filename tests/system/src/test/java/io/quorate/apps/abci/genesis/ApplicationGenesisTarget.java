@@ -4,18 +4,17 @@ import static io.quorate.system.fuzz.Oracles.decoded;
 import static io.quorate.system.fuzz.Oracles.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.system.fuzz.FuzzTarget;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The genesis files of ABCI applications, in the forms of CometBFT and of the Cosmos SDK. */
 public final class ApplicationGenesisTarget implements FuzzTarget {
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     @Override
     public List<byte[]> seeds() {

@@ -3,7 +3,6 @@ package io.quorate.apps.abci.rpc;
 import static io.quorate.system.fuzz.Oracles.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import io.quorate.api.json.Json;
@@ -34,6 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Calls of CometBFT's RPC with their queries, as {@code /METHOD?PARAMETERS} or as JSON, on a store with one block. Each
@@ -116,7 +116,7 @@ public final class CometRequestsTarget implements FuzzTarget {
         JsonNode json = RpcHarness.JSON.readTree(answer(input).json());
         for (JsonNode response : json.isArray() ? json : List.of(json)) {
             Oracles.requireJsonRpc(response);
-            require(!response.at("/error/data").asText().equals(UNEXPECTED), "no unexpected failure");
+            require(!response.at("/error/data").asString().equals(UNEXPECTED), "no unexpected failure");
         }
         return json.findValues("error").isEmpty();
     }

@@ -2,10 +2,6 @@ package io.quorate.system.corpus.recorder;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
@@ -53,6 +49,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Builds one chain from signed transactions, and records its blocks and outcomes. Keys derive from names: member
@@ -304,9 +304,9 @@ final class ChainRecording {
     void block(String expected, Transaction... transactions) {
         JsonNode outcome = add(time.plus(SECOND), transactions);
         String status = outcome.has("invalid")
-                ? "invalid " + outcome.get("invalid").asText()
+                ? "invalid " + outcome.get("invalid").asString()
                 : outcome.get("status of transaction " + (transactions.length - 1))
-                        .asText()
+                        .asString()
                         .replaceAll(".* (.*) .*", "$1");
         if (!expected.equals(ANY) && !expected.equals(status)) {
             List<StackWalker.StackFrame> step = StackWalker.getInstance()

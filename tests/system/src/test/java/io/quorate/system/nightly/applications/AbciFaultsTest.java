@@ -5,7 +5,6 @@ import static io.quorate.system.support.AdapterProcess.MEMBERS;
 import static io.quorate.system.support.AdapterProcess.WINDOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.quorate.apps.abci.core.BatchFormat;
 import io.quorate.apps.abci.proto.AdapterProto.BatchPart;
@@ -34,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Four members run {@link JournalApplication}. The tests share them, and each must leave all copies in agreement. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -258,7 +258,7 @@ class AbciFaultsTest {
             return page.path("newest").asLong(-1) == entries.size();
         });
         return entries.stream()
-                .filter(entry -> entry.required("dataHex").asText().contains(hex(ByteString.copyFromUtf8(tx))))
+                .filter(entry -> entry.required("dataHex").asString().contains(hex(ByteString.copyFromUtf8(tx))))
                 .map(entry -> entry.required("index").asLong())
                 .toList();
     }

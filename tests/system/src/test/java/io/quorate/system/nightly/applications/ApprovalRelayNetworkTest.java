@@ -5,7 +5,6 @@ import static io.quorate.modules.proto.ApprovalsProto.Choice.REJECT;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.WITHDRAW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.apps.approvals.client.ApprovalQuery;
 import io.quorate.apps.approvals.client.ApprovalReceipts;
 import io.quorate.apps.approvals.client.ApprovalResult;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Relaying through real mempools and blocks, which check the budget for themselves (approvals.md, Costs). */
 class ApprovalRelayNetworkTest {
@@ -52,11 +52,11 @@ class ApprovalRelayNetworkTest {
             do {
                 write = acme.answer("kv.put", Map.of("key", "junk", "value", "x".repeat(16_000)));
             } while (write.has("result"));
-            assertThat(write.at("/error/data/code").textValue()).isEqualTo("BUDGET_EXHAUSTED");
+            assertThat(write.at("/error/data/code").stringValue()).isEqualTo("BUDGET_EXHAUSTED");
 
             assertThat(acme.answer("approvals.relay", policy.vote("ann", APPROVE, first, 1))
                             .at("/error/message")
-                            .textValue())
+                            .stringValue())
                     .contains("another member's node");
             bank.result("approvals.relay", policy.vote("ann", APPROVE, first, 1));
             bank.result("approvals.relay", policy.vote("ben", APPROVE, first, 1));
@@ -71,7 +71,7 @@ class ApprovalRelayNetworkTest {
             acme.result("approvals.send", policy.revoke("ben", true));
             assertThat(acme.answer("kv.put", Map.of("key", "junk", "value", "x"))
                             .at("/error/data/code")
-                            .textValue())
+                            .stringValue())
                     .as("the budget was used up all the time")
                     .isEqualTo("BUDGET_EXHAUSTED");
             assertThat(verify(cluster, acme, policy, first))
@@ -88,7 +88,7 @@ class ApprovalRelayNetworkTest {
         JsonNode receipt = node.result("chain.receipt", Map.of("policy", policy.pin(), "request", name));
         return new ApprovalReceipts(cluster.genesis(), Optional.empty())
                 .verify(
-                        HexFormat.of().parseHex(receipt.get("receipt").textValue()),
+                        HexFormat.of().parseHex(receipt.get("receipt").stringValue()),
                         ApprovalQuery.of(
                                 Hash.of(HexFormat.of().parseHex(policy.pin())),
                                 name,

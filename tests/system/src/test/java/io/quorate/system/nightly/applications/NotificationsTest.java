@@ -4,7 +4,6 @@ import static io.quorate.modules.proto.ApprovalsProto.Choice.APPROVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.apps.approvals.node.TestPolicy;
 import io.quorate.apps.approvals.node.notify.TestReceiver;
 import io.quorate.chain.governance.Proposals;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** What real nodes post to their webhooks (notifications.md). */
 class NotificationsTest {
@@ -61,21 +61,22 @@ class NotificationsTest {
                     "acme", Map.of("webhooks-file", file.toString(), "dashboard-url", "https://acme.example"));
             JsonNode waiting = next(tickets, "request.waiting");
             assertThat(waiting.get("awaited")).hasToString("[\"ann\",\"ben\",\"cat\"]");
-            assertThat(waiting.get("url").textValue())
+            assertThat(waiting.get("url").stringValue())
                     .isEqualTo("https://acme.example/#requests/bank/releases/request/v2?attempt=1");
 
             approve(bank, policy, request, "ann", "ben");
-            assertThat(next(tickets, "request.status").get("status").textValue())
+            assertThat(next(tickets, "request.status").get("status").stringValue())
                     .isEqualTo("APPROVED");
 
             new Rpc(acme).result("approvals.send", policy.revoke("cat", true));
             JsonNode again = next(tickets, "request.waiting");
-            assertThat(again.get("name").textValue()).isEqualTo("v1");
-            assertThat(again.get("previousStatus").textValue()).isEqualTo("APPROVED");
+            assertThat(again.get("name").stringValue()).isEqualTo("v1");
+            assertThat(again.get("previousStatus").stringValue()).isEqualTo("APPROVED");
 
             propose(cluster, "acme", 101);
             String proposal = propose(cluster, "bank", 102);
-            assertThat(next(tickets, "proposal.waiting").get("id").textValue()).isEqualTo(proposal);
+            assertThat(next(tickets, "proposal.waiting").get("id").stringValue())
+                    .isEqualTo(proposal);
 
             cluster.await(
                     "only the chat is behind",
@@ -109,7 +110,8 @@ class NotificationsTest {
 
             // Had the restart repeated anything, it would come before this request.
             bank.result("approvals.relay", policy.open(policy.request("v3")));
-            assertThat(next(tickets, "request.waiting").get("name").textValue()).isEqualTo("v3");
+            assertThat(next(tickets, "request.waiting").get("name").stringValue())
+                    .isEqualTo("v3");
         }
     }
 
@@ -138,7 +140,7 @@ class NotificationsTest {
     /** The data of the next event, which must have this type. */
     private static JsonNode next(TestReceiver receiver, String type) throws IOException, InterruptedException {
         JsonNode event = Rpc.JSON.readTree(receiver.next().body());
-        assertThat(event.get("type").textValue()).as("%s", event).isEqualTo(type);
+        assertThat(event.get("type").stringValue()).as("%s", event).isEqualTo(type);
         return event.get("data");
     }
 

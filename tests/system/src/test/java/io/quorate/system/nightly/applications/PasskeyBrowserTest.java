@@ -3,7 +3,6 @@ package io.quorate.system.nightly.applications;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.approvals.node.notify.TestReceiver;
 import io.quorate.cli.CommandResult;
@@ -24,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An approver's way from an invitation and a notification to a verified receipt, behind nginx with HTTPS (monitor.md,
@@ -162,8 +162,8 @@ class PasskeyBrowserTest {
         while (true) {
             JsonNode data = Json.read(receiver.next().body().getBytes(StandardCharsets.UTF_8))
                     .get("data");
-            if (data.get("name").textValue().equals(RELEASE)) {
-                return data.get("url").textValue();
+            if (data.get("name").stringValue().equals(RELEASE)) {
+                return data.get("url").stringValue();
             }
         }
     }
@@ -171,7 +171,7 @@ class PasskeyBrowserTest {
     private String publish(String policy) {
         String created =
                 succeed("policy create --accept-lock-risk --requester bank/ci=~/ci.pub --yes --json --name " + policy);
-        return Json.read(created.getBytes(StandardCharsets.UTF_8)).get("pin").textValue();
+        return Json.read(created.getBytes(StandardCharsets.UTF_8)).get("pin").stringValue();
     }
 
     private void verify(InProcessCluster cluster, String pin, Path keygen) throws Exception {

@@ -2,9 +2,6 @@ package io.quorate.system.nightly.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.system.support.Document;
@@ -24,6 +21,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
  * Runs the commands of examples/release-gate, from its README and its workflow, on a production chain of four
@@ -74,7 +74,7 @@ class ReleaseGateExampleTest {
             Path release = Files.createDirectory(deploy.workspace.resolve("release"));
             for (String file : workflow.at("/jobs/approve/steps")
                     .findValue("path")
-                    .asText()
+                    .asString()
                     .lines()
                     .toList()) {
                 Files.copy(approve.workspace.resolve(file), release.resolve(file));
@@ -169,7 +169,7 @@ class ReleaseGateExampleTest {
             job.get("steps")
                     .valueStream()
                     .filter(step -> step.has("run"))
-                    .forEach(step -> steps.put(step.get("name").asText(), step));
+                    .forEach(step -> steps.put(step.get("name").asString(), step));
             unrun = new HashSet<>(steps.keySet());
         }
 
@@ -184,7 +184,7 @@ class ReleaseGateExampleTest {
         Programs.Ran run(String name) throws IOException, InterruptedException {
             unrun.remove(name);
             JsonNode step = steps.get(name);
-            assertThat(step.get("run").asText()).doesNotContain("${{");
+            assertThat(step.get("run").asString()).doesNotContain("${{");
             // Only the quorate that the workflow has installed may be found.
             StringBuilder script = new StringBuilder("""
                     rm -f bin/quorate
@@ -197,9 +197,9 @@ class ReleaseGateExampleTest {
                 level.path("env")
                         .properties()
                         .forEach(variable -> script.append("export " + variable.getKey() + "='"
-                                + evaluate(variable.getValue().asText()) + "'\n"));
+                                + evaluate(variable.getValue().asString()) + "'\n"));
             }
-            return Shell.in(runner).run(script + step.get("run").asText());
+            return Shell.in(runner).run(script + step.get("run").asString());
         }
 
         private String evaluate(String text) {

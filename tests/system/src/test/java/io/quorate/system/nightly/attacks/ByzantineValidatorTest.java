@@ -3,7 +3,6 @@ package io.quorate.system.nightly.attacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.network.LogCapture;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.node.cluster.ClusterNode;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Runs one Byzantine validator, dave, beside three honest nodes. The simulator tests the same behaviours in depth. */
 class ByzantineValidatorTest {
@@ -66,12 +66,12 @@ class ByzantineValidatorTest {
                     "an epoch without dave", () -> !client.validators("name").contains("dave"));
             JsonNode penalties = client.result("consensus.evidence", Map.of()).path("penalties");
             assertThat(penalties).isNotEmpty().allSatisfy(penalty -> {
-                assertThat(penalty.path("name").asText()).isEqualTo("dave");
-                assertThat(penalty.path("reason").asText()).isEqualTo(reason);
+                assertThat(penalty.path("name").asString()).isEqualTo("dave");
+                assertThat(penalty.path("reason").asString()).isEqualTo(reason);
             });
             assertThat(penalties
                             .valueStream()
-                            .map(penalty -> penalty.required("epoch").asText()))
+                            .map(penalty -> penalty.required("epoch").asString()))
                     .doesNotHaveDuplicates();
             client.await(
                     "the offence in the metrics",

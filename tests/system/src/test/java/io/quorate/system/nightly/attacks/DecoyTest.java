@@ -75,7 +75,7 @@ class DecoyTest {
                 assertThat(new Rpc(alice)
                                 .result("consensus.evidence", Map.of())
                                 .at("/penalties/0/name")
-                                .asText())
+                                .asString())
                         .isEqualTo("dave");
             }
         }

@@ -2,7 +2,6 @@ package io.quorate.system.nightly.attacks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.protocol.types.Block;
 import io.quorate.system.support.MemberProcess;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One validator of four, dave, attacks three honest processes as a {@link WithholdingLeader}. While he is silent, each
@@ -67,8 +67,8 @@ class WithheldBlockTest {
     private static void writeThrough(Rpc node) throws IOException, InterruptedException {
         JsonNode answer = node.answer("kv.put", Map.of("key", "key", "value", "written while dave is silent"));
         JsonNode pending = answer.at("/error/data/txId");
-        if (pending.isTextual()) {
-            answer = node.answer("tx.wait", Map.of("id", pending.asText(), "timeoutMillis", 60_000));
+        if (pending.isString()) {
+            answer = node.answer("tx.wait", Map.of("id", pending.asString(), "timeoutMillis", 60_000));
         }
         assertThat(answer.at("/result/height").isNumber()).as(answer.toString()).isTrue();
     }
@@ -90,7 +90,7 @@ class WithheldBlockTest {
         });
 
         JsonNode finalized = victim.result("chain.block", Map.of("height", height));
-        if (!finalized.required("id").asText().equals(withheld.id().hash().toHex())) {
+        if (!finalized.required("id").asString().equals(withheld.id().hash().toHex())) {
             return false;
         }
         assertThat(dave.requests()).as("requests to dave").isPositive();

@@ -2,7 +2,6 @@ package io.quorate.system.nightly.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.storage.snapshot.Snapshots;
 import io.quorate.system.harness.AnsweredWrites;
 import io.quorate.system.harness.LoopDisks;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** storage.md, A nearly full disk. One validator of four has an ext4 file system of 2 GiB, which another file fills. */
 @EnabledOnOs(OS.LINUX)
@@ -90,7 +90,7 @@ class FullDiskTest {
     private static boolean isRefused(TestNode node) throws InterruptedException {
         try {
             JsonNode answer = node.rpc().answer("kv.put", Map.of("key", "probe", "value", "x"));
-            return answer.at("/error/data/code").asText().equals("DISK_FULL");
+            return answer.at("/error/data/code").asString().equals("DISK_FULL");
         } catch (IOException e) {
             throw new AssertionError(node.toString(), e);
         }

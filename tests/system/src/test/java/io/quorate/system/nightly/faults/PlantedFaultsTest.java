@@ -3,9 +3,6 @@ package io.quorate.system.nightly.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.types.Vote;
@@ -56,6 +53,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Each check of the test network passes on a real node after one burst of each load, and fails once a fault is planted in that
@@ -228,7 +228,7 @@ class PlantedFaultsTest {
     @Test
     void aFollowerThatPrintsOtherEntriesIsFound() throws InterruptedException {
         List<String> entries = new ArrayList<>(
-                node.read("log.read", Map.of("log", TestNetwork.LOG)).findValuesAsText("data"));
+                node.read("log.read", Map.of("log", TestNetwork.LOG)).findValuesAsString("data"));
         try (LogFollower follower = LogFollower.start(network, network.validators())) {
             follower.check(entries);
 

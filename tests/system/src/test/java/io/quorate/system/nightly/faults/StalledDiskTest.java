@@ -42,7 +42,7 @@ class StalledDiskTest {
                     () -> charlie.client()
                             .result("consensus.health", Map.of())
                             .path("reason")
-                            .asText()
+                            .asString()
                             .matches("the disk is stalled.* [2-9][0-9] s"));
             assertThat(charlie.client().get("/health").status()).isEqualTo(503);
             CommandResult during = diagnose(charlie);

@@ -171,8 +171,8 @@ class ConsortiumTest {
                         .path("validators")
                         .valueStream()
                         .anyMatch(validator ->
-                                validator.path("publicKey").asText().equals(key.group(1))
-                                        && validator.path("name").asText().equals(machine.name())
+                                validator.path("publicKey").asString().equals(key.group(1))
+                                        && validator.path("name").asString().equals(machine.name())
                                         && validator.has("lastVote")));
     }
 
@@ -277,7 +277,7 @@ class ConsortiumTest {
                                         .mapToObj(
                                                 number -> Map.of("key", "org-a/load-" + number, "consistency", "stale"))
                                         .toList()))
-                .allMatch(found -> found.path("value").asText().equals("x"));
+                .allMatch(found -> found.path("value").asString().equals("x"));
         assertThat(balance(archive, "org-e")).isEqualTo(7);
         assertThat(blockInterval(archive)).isEqualTo(500);
         assertThat(archive.client()
@@ -321,7 +321,7 @@ class ConsortiumTest {
         String owner = machine.client()
                 .result("member.get", Map.of("name", machine.name()))
                 .at("/member/owner")
-                .asText();
+                .asString();
         return block("key generate").replace("org-a", machine.name()).replace("OWNERKEY", owner);
     }
 
@@ -385,7 +385,7 @@ class ConsortiumTest {
                 () -> machine.client()
                         .result("consensus.health", Map.of())
                         .path("signing")
-                        .asText()
+                        .asString()
                         .equals("SIGNING"));
     }
 

@@ -2,7 +2,6 @@ package io.quorate.system.nightly.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandResult;
 import io.quorate.system.support.Await;
 import io.quorate.system.support.BrowserScript;
@@ -22,6 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests {@code quorate devnet} as a user runs it. */
 class DevnetTest {
@@ -119,7 +119,7 @@ class DevnetTest {
             List<String> proven = new Rpc(URI.create(rpc(devnet)).getPort())
                     .result("consensus.evidence", Map.of("proofs", true))
                     .at("/penalties/0/votes")
-                    .findValuesAsText("blockId");
+                    .findValuesAsString("blockId");
             devnet.requestStop();
             assertThat(devnet.awaitEnd()).as(devnet.toString()).isEqualTo(TERMINATED);
 
@@ -172,7 +172,7 @@ class DevnetTest {
             alice.await("alice to sign, with three peers", () -> {
                 JsonNode health = alice.result("consensus.health", Map.of());
                 return health.path("peers").asInt() == 3
-                        && health.path("signing").asText().equals("SIGNING");
+                        && health.path("signing").asString().equals("SIGNING");
             });
             CommandResult status = CommandResult.of("status", "--rpc", rpc(devnet));
             assertThat(status.status()).as(status.toString()).isZero();

@@ -136,7 +136,7 @@ class EscrowExampleTest {
     private String failure(String module, Object call) throws IOException, InterruptedException {
         return alice().answer("module.call", Map.of("module", module, "call", call))
                 .at("/error/data/code")
-                .asText();
+                .asString();
     }
 
     /** The tutorial's block with this command, sent to alice. */

@@ -244,7 +244,7 @@ class HardwareSignerTest {
             return member.client()
                     .answer("consensus.health", Map.of())
                     .at("/result/signing")
-                    .asText();
+                    .asString();
         } catch (IOException e) {
             return "down";
         }

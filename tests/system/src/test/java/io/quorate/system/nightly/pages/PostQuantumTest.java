@@ -3,7 +3,6 @@ package io.quorate.system.nightly.pages;
 import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.OfflineVerifier;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Runs networks of four validators with post-quantum signatures. */
 class PostQuantumTest {
@@ -60,12 +60,12 @@ class PostQuantumTest {
             JsonNode penalty = alice.result("consensus.evidence", Map.of())
                     .path("penalties")
                     .path(0);
-            assertThat(penalty.path("name").asText()).isEqualTo("dave");
-            assertThat(penalty.path("reason").asText()).isEqualTo("Equivocation");
+            assertThat(penalty.path("name").asString()).isEqualTo("dave");
+            assertThat(penalty.path("reason").asString()).isEqualTo("Equivocation");
 
             for (String instance : List.of("a", "b")) {
                 JsonNode registered = alice.result("system.register", Map.of("instanceId", instance));
-                assertThat(PublicKey.fromHex(registered.path("publicKey").asText())
+                assertThat(PublicKey.fromHex(registered.path("publicKey").asString())
                                 .isHashedAddressIn(SignatureSchemes.byId(scheme).orElseThrow()))
                         .isTrue();
                 assertThat(alice.result("system.register", Map.of("instanceId", instance))
@@ -134,7 +134,7 @@ class PostQuantumTest {
                         "--no-passphrase",
                         "--json"))
                 .path("publicKey")
-                .asText();
+                .asString();
         assertThat(address).hasSize(2 * PublicKey.ADDRESS_BYTES);
         assertThat(run(
                         "instance",

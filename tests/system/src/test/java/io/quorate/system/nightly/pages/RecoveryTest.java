@@ -210,7 +210,7 @@ class RecoveryTest {
                 () -> one.client()
                         .result("system.get_state", Map.of("decision", "chair"))
                         .at("/decision/status")
-                        .asText()
+                        .asString()
                         .equals("REVEALING"));
         assertThat(
                         one.succeed(
@@ -256,7 +256,7 @@ class RecoveryTest {
         String owner = one.client()
                 .result("member.get", Map.of("name", four.name()))
                 .at("/member/owner")
-                .asText();
+                .asString();
         four.follow(lines(step).replace("org-d", four.name()).replace("OWNERKEY", owner), one);
     }
 

@@ -153,7 +153,7 @@ class CometApplicationsTest {
                 () -> adapter.get("/abci_query?data=%22colour%22")
                         .json()
                         .at("/result/response/value")
-                        .asText()
+                        .asString()
                         .equals("Ymx1ZQ=="));
 
         devnet.requestStop();

@@ -2,7 +2,6 @@ package io.quorate.system.nightly.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandResult;
 import io.quorate.system.support.Programs;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * containers.md: the checked-in compose file and that of {@code quorate testnet}. {@link PrometheusTest} runs the
@@ -61,7 +61,7 @@ class ComposeFileTest {
     void everyContainerReturnsAfterAReboot() throws IOException {
         for (Path file : List.of(ComposeService.FILE, generated)) {
             assertThat(ComposeService.allIn(file))
-                    .extracting(service -> service.definition().path("restart").asText())
+                    .extracting(service -> service.definition().path("restart").asString())
                     .containsOnly("unless-stopped");
         }
         assertThat(Files.readAllLines(Path.of("../../docs/operate/containers.md")))
@@ -98,11 +98,11 @@ class ComposeFileTest {
     void eachValidatorHasAMemoryLimitAndAcceptsCallsByTheNameOfItsService() throws IOException {
         for (String name : List.of("alice", "bob", "charlie")) {
             ComposeService service = ComposeService.named(name);
-            assertThat(service.definition().path("mem_limit").asText()).isEqualTo("1g");
+            assertThat(service.definition().path("mem_limit").asString()).isEqualTo("1g");
             assertThat(service.settings().rpc().hosts()).contains(name);
         }
         assertThat(ComposeService.allIn(generated)).hasSize(4).allSatisfy(service -> {
-            assertThat(service.definition().path("mem_limit").asText()).isEqualTo("1g");
+            assertThat(service.definition().path("mem_limit").asString()).isEqualTo("1g");
             assertThat(service.settings().rpc().hosts()).containsExactly(service.name());
         });
     }
@@ -111,14 +111,14 @@ class ComposeFileTest {
     void grafanaIsGivenThePrometheusServiceAndTheDashboard() throws IOException {
         URI source = URI.create(grafanaFile("/etc/grafana/provisioning/datasources/quorate.yml")
                 .at("/datasources/0/url")
-                .asText());
+                .asString());
         String dashboards = grafanaFile("/etc/grafana/provisioning/dashboards/quorate.yml")
                 .at("/providers/0/options/path")
-                .asText();
+                .asString();
 
         assertThat(ComposeService.named(source.getHost()).ports())
                 .anyMatch(port -> port.endsWith(":" + source.getPort()));
-        assertThat(grafanaFile(dashboards + "/quorate.json").path("uid").asText())
+        assertThat(grafanaFile(dashboards + "/quorate.json").path("uid").asString())
                 .isEqualTo("quorate");
     }
 
@@ -133,7 +133,7 @@ class ComposeFileTest {
         return ComposeService.yaml(file)
                 .requiredAt("/0/targets")
                 .valueStream()
-                .map(JsonNode::asText)
+                .map(JsonNode::asString)
                 .toList();
     }
 }

@@ -1,8 +1,5 @@
 package io.quorate.system.nightly.programs;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLAnchorReplayingFactory;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Settings;
 import java.io.IOException;
@@ -12,6 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.dataformat.yaml.YAMLAnchorReplayingFactory;
 
 /** A service of a compose file, in the short syntax that ours use. */
 record ComposeService(String name, JsonNode definition) {
@@ -33,13 +33,13 @@ record ComposeService(String name, JsonNode definition) {
     }
 
     List<String> command() {
-        return List.of(definition.required("command").asText().split(" ", -1));
+        return List.of(definition.required("command").asString().split(" ", -1));
     }
 
     /** Each variable as {@code NAME=VALUE}. */
     List<String> environment() {
         return definition.path("environment").properties().stream()
-                .map(variable -> variable.getKey() + "=" + variable.getValue().asText())
+                .map(variable -> variable.getKey() + "=" + variable.getValue().asString())
                 .toList();
     }
 
@@ -47,13 +47,13 @@ record ComposeService(String name, JsonNode definition) {
     NodeConfig settings() {
         Map<String, String> variables = definition.path("environment").properties().stream()
                 .collect(Collectors.toMap(
-                        Map.Entry::getKey, variable -> variable.getValue().asText()));
+                        Map.Entry::getKey, variable -> variable.getValue().asString()));
         return NodeConfig.of(Settings.of(Optional.empty(), variables, Map.of("chain", "dev")), variables);
     }
 
     /** Each published port as {@code ADDRESS:PORT:CONTAINER_PORT}. */
     List<String> ports() {
-        return definition.path("ports").valueStream().map(JsonNode::asText).toList();
+        return definition.path("ports").valueStream().map(JsonNode::asString).toList();
     }
 
     /** The file or volume that is mounted at each path of the container. */
@@ -61,7 +61,7 @@ record ComposeService(String name, JsonNode definition) {
         return definition
                 .path("volumes")
                 .valueStream()
-                .map(mount -> mount.asText().split(":", -1))
+                .map(mount -> mount.asString().split(":", -1))
                 .collect(Collectors.toMap(parts -> parts[1], parts -> parts[0]));
     }
 }

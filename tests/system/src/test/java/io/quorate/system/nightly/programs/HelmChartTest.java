@@ -2,8 +2,6 @@ package io.quorate.system.nightly.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.quorate.cli.CommandResult;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeConfig;
@@ -30,6 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** kubernetes.md: Helm renders the chart, and a node runs with the result. No cluster takes part. */
 class HelmChartTest {
@@ -79,7 +79,7 @@ class HelmChartTest {
     private record Manifests(List<JsonNode> objects) {
         List<JsonNode> all(String kind) {
             return objects.stream()
-                    .filter(object -> object.path("kind").asText().equals(kind))
+                    .filter(object -> object.path("kind").asString().equals(kind))
                     .toList();
         }
 
@@ -97,7 +97,7 @@ class HelmChartTest {
             Path mount = Files.createDirectories(root.resolve("etc/quorate"));
             for (Map.Entry<String, JsonNode> file :
                     one("ConfigMap").required("data").properties()) {
-                String text = file.getValue().asText();
+                String text = file.getValue().asString();
                 Files.writeString(mount.resolve(file.getKey()), text.replace(" = \"/", " = \"" + root + "/"));
             }
             return mount;
@@ -112,7 +112,7 @@ class HelmChartTest {
     /** A command of the pod, with its absolute paths below the test's directory. */
     private List<String> local(JsonNode command) {
         return command.valueStream()
-                .map(JsonNode::asText)
+                .map(JsonNode::asString)
                 .map(word -> word.startsWith("/") ? directory + word : word)
                 .toList();
     }
@@ -152,7 +152,7 @@ class HelmChartTest {
     void theChartHasTheVersionOfQuorate() throws IOException {
         String version = ComposeService.yaml(CHART.resolve("Chart.yaml"))
                 .required("version")
-                .asText();
+                .asString();
 
         assertThat(CommandResult.of("--version").out()).matches("(?s)quorate \\Q" + version + "\\E[-+].*");
     }
@@ -223,7 +223,7 @@ class HelmChartTest {
 
     private List<String> confirmVolume(Manifests manifests) {
         JsonNode container = manifests.pod().requiredAt("/initContainers/1");
-        assertThat(container.required("name").asText()).isEqualTo("confirm-volume");
+        assertThat(container.required("name").asString()).isEqualTo("confirm-volume");
         return local(container.required("command"));
     }
 
@@ -253,9 +253,9 @@ class HelmChartTest {
                         "/template/spec/topologySpreadConstraints/0/topologyKey", "zone",
                         "/template/spec/containers/0/env/0/name", "TZ")
                 .forEach((path, value) ->
-                        assertThat(set.at(path).textValue()).as(path).isEqualTo(value));
+                        assertThat(set.at(path).stringValue()).as(path).isEqualTo(value));
         assertThat(peers.at("/ports/0/nodePort").intValue()).isEqualTo(31_333);
-        assertThat(peers.at("/loadBalancerSourceRanges/0").asText()).isEqualTo("192.0.2.0/24");
+        assertThat(peers.at("/loadBalancerSourceRanges/0").asString()).isEqualTo("192.0.2.0/24");
         assertThat(settings(manifests).voting().haltHeight()).contains(new Height(123_456_789_012L));
     }
 
@@ -307,7 +307,7 @@ class HelmChartTest {
                 .isEqualTo(GenesisFile.read(member.resolve("genesis.json")).chain());
         assertThat(node.rpc().isExposed()).isFalse();
         assertThat(manifests.objects())
-                .extracting(object -> object.path("kind").asText())
+                .extracting(object -> object.path("kind").asString())
                 .containsExactlyInAnyOrder("ConfigMap", "Service", "StatefulSet");
         assertThat(manifests.one("StatefulSet").at("/spec/replicas").asInt()).isOne();
     }
@@ -341,7 +341,7 @@ class HelmChartTest {
         JsonNode pod = render(EVERYTHING).pod();
 
         assertThat(pod.at("/securityContext/runAsNonRoot").asBoolean()).isTrue();
-        assertThat(pod.at("/securityContext/seccompProfile/type").asText()).isEqualTo("RuntimeDefault");
+        assertThat(pod.at("/securityContext/seccompProfile/type").asString()).isEqualTo("RuntimeDefault");
         assertThat(pod.toString()).doesNotContain("\"host", "privileged");
         assertThat(pod.required("volumes"))
                 .allMatch(volume -> volume.has("configMap") || volume.has("secret") || volume.has("emptyDir"));
@@ -361,10 +361,10 @@ class HelmChartTest {
         JsonNode rule = manifests.one("PrometheusRule");
 
         assertThat(rule.required("spec")).isEqualTo(ComposeService.yaml(Path.of("../../config/prometheus/alerts.yml")));
-        assertThat(rule.at("/metadata/labels/release").asText()).isEqualTo("prometheus");
+        assertThat(rule.at("/metadata/labels/release").asString()).isEqualTo("prometheus");
         assertThat(manifests.one("PodMonitor").requiredAt("/spec/podMetricsEndpoints/0/relabelings"))
-                .anyMatch(step -> step.path("targetLabel").asText().equals("job")
-                        && step.path("replacement").asText().equals("quorate"));
+                .anyMatch(step -> step.path("targetLabel").asString().equals("job")
+                        && step.path("replacement").asString().equals("quorate"));
     }
 
     @ParameterizedTest

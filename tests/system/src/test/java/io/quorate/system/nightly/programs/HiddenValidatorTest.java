@@ -2,7 +2,6 @@ package io.quorate.system.nightly.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandResult;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Runs dave behind a sentry, as sentries.md describes it, and watches all nodes with a real Prometheus. */
 class HiddenValidatorTest {
@@ -64,7 +64,7 @@ class HiddenValidatorTest {
                         "the alert",
                         prometheus::log,
                         () -> !prometheus.query(firing).isEmpty());
-                assertThat(prometheus.query(firing).findValuesAsText("validator"))
+                assertThat(prometheus.query(firing).findValuesAsString("validator"))
                         .containsExactly("dave");
                 Await.until(
                         "alice to miss dave",

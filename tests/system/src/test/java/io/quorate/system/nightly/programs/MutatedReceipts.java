@@ -2,7 +2,6 @@ package io.quorate.system.nightly.programs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.api.json.Json;
@@ -35,6 +34,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Derives cases from the valid vectors of docs/spec/vectors, each with the Java verifier's verdict, for another
@@ -86,7 +86,7 @@ final class MutatedReceipts {
                 ObjectNode vector = next(number);
                 String verdict = Stream.of("verdict", "check", "cause", "status", "lapse")
                         .filter(vector::has)
-                        .map(member -> vector.path(member).asText())
+                        .map(member -> vector.path(member).asString())
                         .collect(Collectors.joining(" "));
                 verdicts.merge(verdict, 1, Integer::sum);
                 out.write(Json.printable(vector) + "\n");
@@ -98,9 +98,9 @@ final class MutatedReceipts {
     /** The cases whose receipts verify and have well-formed entries, in the schemes that every verifier has. */
     private static List<ObjectNode> valid(String file) {
         return Vectors.cases(file).stream()
-                .filter(vector -> !vector.path("genesis").asText().equals("falcon"))
+                .filter(vector -> !vector.path("genesis").asString().equals("falcon"))
                 .filter(vector ->
-                        !vector.has("check") && !vector.path("cause").asText().equals("invalid"))
+                        !vector.has("check") && !vector.path("cause").asString().equals("invalid"))
                 .toList();
     }
 
@@ -120,14 +120,14 @@ final class MutatedReceipts {
                 default -> mutateState(vector);
             };
         } while (vector.equals(unchanged));
-        vector.put("name", number + ": " + original.path("name").asText() + ": " + mutation);
+        vector.put("name", number + ": " + original.path("name").asString() + ": " + mutation);
         vector.setAll(vectors.judge(vector));
         return vector;
     }
 
     private ObjectNode pick(List<ObjectNode> cases, boolean postQuantum) {
         List<ObjectNode> fitting = cases.stream()
-                .filter(vector -> vector.path("genesis").asText().matches("basic|log") != postQuantum)
+                .filter(vector -> vector.path("genesis").asString().matches("basic|log") != postQuantum)
                 .toList();
         return fitting.get(random.nextInt(fitting.size()));
     }
@@ -163,7 +163,7 @@ final class MutatedReceipts {
     private String mutateState(ObjectNode vector) {
         Receipt receipt = StoredForms.receipt(Vectors.receipt(vector));
         ForgedState state =
-                new ForgedState(vectors.genesis(vector.path("genesis").asText()), receipt);
+                new ForgedState(vectors.genesis(vector.path("genesis").asString()), receipt);
         List<Reference> entries = new ArrayList<>(state.entries().keySet());
         Collections.shuffle(entries, random);
         StringBuilder mutation = new StringBuilder("forged");
@@ -224,7 +224,7 @@ final class MutatedReceipts {
             case "acceptOlderVersions" ->
                 vector.put(member, !vector.path(member).asBoolean());
             case "subjects" -> vector.set(member, pick(approvals, false).get(member));
-            default -> vector.put(member, values.text(vector.path(member).asText()));
+            default -> vector.put(member, values.text(vector.path(member).asString()));
         }
         return member;
     }

@@ -7,7 +7,6 @@ import static io.quorate.crypto.keystore.DevelopmentKeys.EVE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.FERDIE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.network.p2p.identity.PeerIds;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * network.md, Discovery: nodes with addresses of their own find each other through firewalls and port mappings. The
@@ -197,9 +197,9 @@ class NamespacesTest {
         for (JsonNode connected : call(host, "net.peers").path("peers")) {
             if (connected
                     .path("id")
-                    .asText()
+                    .asString()
                     .equals(PeerIds.of(peer.node().publicKey()).toString())) {
-                return connected.path("address").asText();
+                return connected.path("address").asString();
             }
         }
         return "";

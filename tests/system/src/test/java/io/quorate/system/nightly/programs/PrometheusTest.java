@@ -2,7 +2,6 @@ package io.quorate.system.nightly.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.system.support.Await;
 import io.quorate.system.support.Member;
 import io.quorate.system.support.Programs;
@@ -38,6 +37,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs a real Prometheus with our configuration, alerts and dashboard over three nodes, all as compose.yaml has them.
@@ -114,14 +114,14 @@ class PrometheusTest {
     /** The data of a successful answer of Prometheus. */
     private JsonNode data(String path) throws IOException, InterruptedException {
         JsonNode answer = Rpc.JSON.readTree(get(path).body());
-        assertThat(answer.path("status").asText()).as("%s: %s", path, answer).isEqualTo("success");
+        assertThat(answer.path("status").asString()).as("%s: %s", path, answer).isEqualTo("success");
         return answer.path("data");
     }
 
     private Set<String> scraped() throws InterruptedException {
         try {
             Set<String> names = new TreeSet<>();
-            data("/api/v1/label/__name__/values").forEach(name -> names.add(name.asText()));
+            data("/api/v1/label/__name__/values").forEach(name -> names.add(name.asString()));
             return names;
         } catch (IOException e) {
             throw new AssertionError(state(), e);
@@ -142,7 +142,7 @@ class PrometheusTest {
 
     /** The queries as Grafana sends them when all nodes are selected. */
     private static List<String> queries(JsonNode panels) {
-        return panels.findValuesAsText("expr").stream()
+        return panels.findValuesAsString("expr").stream()
                 .map(query -> query.replace("$job", "quorate")
                         .replace("$instance", ".+")
                         .replace("$__rate_interval", "1m"))
@@ -151,7 +151,7 @@ class PrometheusTest {
 
     private static String firstQueryOf(String title) throws IOException {
         for (JsonNode panel : panels()) {
-            if (panel.path("title").asText().startsWith(title)) {
+            if (panel.path("title").asString().startsWith(title)) {
                 return queries(panel).get(0);
             }
         }
@@ -212,7 +212,7 @@ class PrometheusTest {
                 JsonNode targets = data("/api/v1/targets").path("activeTargets");
                 // There are none until Prometheus has read its configuration.
                 return targets.size() == 3
-                        && targets.findValuesAsText("health").stream().allMatch("up"::equals);
+                        && targets.findValuesAsString("health").stream().allMatch("up"::equals);
             } catch (IOException e) {
                 throw new AssertionError(state(), e);
             }
@@ -273,8 +273,8 @@ class PrometheusTest {
         try {
             Map<String, String> states = new TreeMap<>();
             for (JsonNode rule : data("/api/v1/rules").path("groups").path(0).path("rules")) {
-                assertThat(rule.path("health").asText()).as("%s", rule).isNotEqualTo("err");
-                states.put(rule.path("name").asText(), rule.path("state").asText());
+                assertThat(rule.path("health").asString()).as("%s", rule).isNotEqualTo("err");
+                states.put(rule.path("name").asString(), rule.path("state").asString());
             }
             for (String alert : List.of("DiskFilling", "DiskFullSoon", "RunningOut", "Exhausted")) {
                 assertThat(states.remove(alert)).isNotNull();
@@ -646,7 +646,7 @@ class PrometheusTest {
                 + URLEncoder.encode(query, StandardCharsets.UTF_8));
         return lines.findValues("values").stream()
                 .flatMap(JsonNode::valueStream)
-                .anyMatch(point -> !point.path(1).asText().equals("NaN"));
+                .anyMatch(point -> !point.path(1).asString().equals("NaN"));
     }
 
     /** What Grafana offers for a variable that is defined by {@code label_values}. */
@@ -654,7 +654,7 @@ class PrometheusTest {
         return data("/api/v1/label/" + label + "/values?match%5B%5D="
                         + URLEncoder.encode(series, StandardCharsets.UTF_8))
                 .valueStream()
-                .map(JsonNode::asText)
+                .map(JsonNode::asString)
                 .toList();
     }
 

@@ -1,9 +1,9 @@
 package io.quorate.system.nightly.upgrade;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** Lists what a release offers to programs, so that a later release is compatible if its lists contain these. */
 final class OfferedNames {
@@ -39,12 +39,12 @@ final class OfferedNames {
     static Set<String> rpc(JsonNode document) {
         Set<String> names = new TreeSet<>();
         for (JsonNode method : document.required("methods")) {
-            String name = method.required("name").asText();
+            String name = method.required("name").asString();
             // Callers may pass parameters by position.
             int position = 0;
             for (JsonNode parameter : method.required("params")) {
                 String path = name + " parameter " + position++ + " "
-                        + parameter.required("name").asText();
+                        + parameter.required("name").asString();
                 addSchema(names, path, parameter.required("schema"));
             }
             addSchema(names, name + " result", method.requiredAt("/result/schema"));
@@ -57,7 +57,7 @@ final class OfferedNames {
     }
 
     private static void addSchema(Set<String> names, String path, JsonNode schema) {
-        names.add(path + ": " + schema.path("type").asText());
+        names.add(path + ": " + schema.path("type").asString());
         schema.path("enum").forEach(value -> names.add(path + " = " + value));
         schema.path("properties")
                 .properties()

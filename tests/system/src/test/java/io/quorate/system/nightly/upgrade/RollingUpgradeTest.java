@@ -2,7 +2,6 @@ package io.quorate.system.nightly.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.system.harness.AnsweredWrites;
 import io.quorate.system.harness.Manifest;
 import io.quorate.system.harness.NodeChecks;
@@ -28,6 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * compatibility.md, The upgrade test: follows upgrade.md from the previous release to this one. It uses both releases
@@ -99,7 +99,7 @@ class RollingUpgradeTest {
         network.checkRunning();
         validator(1).kill();
         restart(validator(1), previous);
-        assertThat(append(shop(), "second").path("log").asText()).isEqualTo("validator-1/orders");
+        assertThat(append(shop(), "second").path("log").asString()).isEqualTo("validator-1/orders");
         current.ask(validator(1), "receipt --log validator-1/orders --from 1 --to 2 --out orders.receipt");
         assertThat(current.succeed("verify orders.receipt" + CHAIN)).containsSubsequence("first", "second");
         awaitBlocksOfAllValidators();
@@ -127,7 +127,7 @@ class RollingUpgradeTest {
         long shared = validator(1).height();
         node.await("the new terms", () -> validator(2).height() >= shared);
         assertThat(node.awaitResult("log.append", third).path("index").asInt()).isEqualTo(3);
-        assertThat(append(shop(), "first").path("outcome").asText()).isEqualTo("repeated");
+        assertThat(append(shop(), "first").path("outcome").asString()).isEqualTo("repeated");
         current.ask(validator(2), "log export validator-1/orders --out orders.export");
         assertThat(current.succeed("verify orders.export" + CHAIN)).containsSubsequence("first", "second", "third");
     }
@@ -160,9 +160,9 @@ class RollingUpgradeTest {
     /** Afterwards the node cannot vote or propose without the signer. */
     private void moveFirstValidatorToSigner() throws Exception {
         JsonNode founder = file("net/genesis.json").requiredAt("/validators/0");
-        String oldKey = founder.required("consensusKey").asText();
+        String oldKey = founder.required("consensusKey").asString();
         previous.succeed("signer prove --key-name first --for rotation --out rotation.json --old-key " + oldKey
-                + " --account " + founder.required("account").asText() + SIGNER);
+                + " --account " + founder.required("account").asString() + SIGNER);
         Rpc node = validator(1).rpc();
         assertThat(node.validators("publicKey")).contains(oldKey);
         signerHttp().await("the node's session", () -> signerMetrics().contains("signer_serving 1"));
@@ -248,7 +248,7 @@ class RollingUpgradeTest {
     private void assertCommandsWork(ReleaseProgram client, TestNode server) throws Exception {
         assertThat(client.ask(server, "status")).contains("validator-3");
         JsonNode put = Rpc.JSON.readTree(client.ask(server, "kv put colour blue --json"));
-        String transaction = put.required("txId").asText();
+        String transaction = put.required("txId").asString();
         assertThat(client.ask(server, "kv get colour")).contains("blue");
         assertThat(client.ask(server, "tx " + transaction)).contains("block " + put.required("height"));
 

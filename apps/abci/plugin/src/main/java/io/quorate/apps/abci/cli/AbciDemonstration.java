@@ -1,7 +1,5 @@
 package io.quorate.apps.abci.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.abci.genesis.ApplicationGenesis;
 import io.quorate.apps.abci.process.ApplicationAddress;
@@ -21,6 +19,8 @@ import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate devnet --abci}: an adapter and a copy of the application for each validator. */
 @Command(footer = "  quorate devnet --abci 'abci-cli kvstore --address $ABCI_ADDRESS'")

@@ -1,6 +1,5 @@
 package io.quorate.apps.abci.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.cli.rpc.RpcClient;
@@ -10,6 +9,7 @@ import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** Asks the node at the start whether the adapter may use its log. */
 record AdapterAccessCheck(RpcClient node, String log) {
@@ -59,7 +59,8 @@ record AdapterAccessCheck(RpcClient node, String log) {
         List<String> scopes;
         try {
             JsonNode session = node.within(TIMEOUT).connection().call("session.get", Json.object(), Duration.ZERO);
-            scopes = session.path("scopes").valueStream().map(JsonNode::asText).toList();
+            scopes =
+                    session.path("scopes").valueStream().map(JsonNode::asString).toList();
         } catch (RpcErrorException unknown) {
             return;
         }

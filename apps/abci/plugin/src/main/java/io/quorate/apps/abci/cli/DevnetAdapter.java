@@ -1,6 +1,5 @@
 package io.quorate.apps.abci.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.abci.core.AdapterFinding;
 import io.quorate.apps.abci.process.ShellApplication;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An adapter that the devnet has started.
@@ -77,13 +77,13 @@ record DevnetAdapter(String member, String url, DevnetProcess process, Path outp
             return Optional.empty();
         }
         AdapterFinding.Code code =
-                AdapterFinding.Code.valueOf(finding.path("code").asText().toUpperCase(Locale.ROOT));
-        String text = finding.path("text").asText();
+                AdapterFinding.Code.valueOf(finding.path("code").asString().toUpperCase(Locale.ROOT));
+        String text = finding.path("text").asString();
         if (code == AdapterFinding.Code.APPLICATION_LOST) {
             return Optional.of(text + "; check that it listens at ABCI_ADDRESS, and speaks ABCI 2.0 without gRPC");
         }
         return switch (code.impact()) {
-            case STOPPED -> throw failure(text + "; " + finding.path("remedy").asText());
+            case STOPPED -> throw failure(text + "; " + finding.path("remedy").asString());
             case NOT_READY -> Optional.of(text);
             case WARNING -> Optional.empty();
         };

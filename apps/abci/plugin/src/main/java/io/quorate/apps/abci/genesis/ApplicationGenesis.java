@@ -1,11 +1,5 @@
 package io.quorate.apps.abci.genesis;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import io.quorate.api.json.Json;
@@ -14,10 +8,15 @@ import io.quorate.apps.abci.proto.AbciProto.InitChainRequest;
 import io.quorate.crypto.file.TextFile;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * An application's genesis file, in the form of CometBFT or in that of the Cosmos SDK.
@@ -58,7 +57,7 @@ public record ApplicationGenesis(InitChainRequest request, ByteString appHash, J
             if (parser.currentLocation().getByteOffset() < 0) {
                 throw new IllegalArgumentException("it must be encoded in UTF-8");
             }
-            while (isObject && parser.nextToken() == JsonToken.FIELD_NAME) {
+            while (isObject && parser.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = parser.currentName();
                 boolean isNull = parser.nextToken() == JsonToken.VALUE_NULL;
                 if (name.equals("app_state")) {
@@ -75,12 +74,12 @@ public record ApplicationGenesis(InitChainRequest request, ByteString appHash, J
             if (!isObject || parser.nextToken() != null) {
                 throw new IllegalArgumentException("it must contain one JSON object");
             }
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new IllegalArgumentException(
-                    e instanceof JsonProcessingException json && json.getLocation() != null
+                    e.getLocation() != null
                             ? "it is not valid JSON: see line "
-                                    + json.getLocation().getLineNr()
-                            : "it cannot be read as JSON: " + e.getMessage(),
+                                    + e.getLocation().getLineNr()
+                            : "it cannot be read as JSON: " + e.getOriginalMessage(),
                     e);
         }
         return of(fields, state);

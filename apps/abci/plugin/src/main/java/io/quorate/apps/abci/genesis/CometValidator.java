@@ -1,6 +1,5 @@
 package io.quorate.apps.abci.genesis;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
 import io.quorate.apps.abci.proto.AbciProto.ValidatorPower;
@@ -8,6 +7,7 @@ import io.quorate.crypto.hash.Sha256;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.Locale;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A validator in an application's genesis file.

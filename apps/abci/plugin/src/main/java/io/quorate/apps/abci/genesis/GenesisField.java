@@ -1,6 +1,5 @@
 package io.quorate.apps.abci.genesis;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -9,6 +8,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /** A value in a genesis file, with its path for errors. As in CometBFT, one that is absent or null is zero or empty. */
 record GenesisField(String path, JsonNode json) {
@@ -29,14 +29,14 @@ record GenesisField(String path, JsonNode json) {
     }
 
     String text() {
-        require(isAbsent() || json.isTextual(), "must be a string");
-        return isAbsent() ? "" : json.asText();
+        require(isAbsent() || json.isString(), "must be a string");
+        return isAbsent() ? "" : json.asString();
     }
 
     /** An integer, which may be in quotes. */
     long number(long min, long max) {
         String rule = "must be an integer from " + min + " to " + (max == Long.MAX_VALUE ? "2^63 - 1" : max);
-        long value = isAbsent() ? 0 : parse(json.asText(), Long::parseLong, rule);
+        long value = isAbsent() ? 0 : parse(json.asString(""), Long::parseLong, rule);
         require(value >= min && value <= max, rule);
         return value;
     }

@@ -1,7 +1,5 @@
 package io.quorate.apps.abci.monitor;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.api.json.Json;
 import io.quorate.apps.abci.core.AdapterFinding;
@@ -13,6 +11,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Observes an adapter, for its log and for the pages {@code /ready}, {@code /findings} and {@code /metrics}.

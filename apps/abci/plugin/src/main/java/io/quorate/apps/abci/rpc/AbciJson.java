@@ -1,8 +1,5 @@
 package io.quorate.apps.abci.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Duration;
 import com.google.protobuf.Message;
@@ -25,6 +22,9 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** ABCI's messages as CometBFT shows them. Integers of 64 bits are strings, and invalid UTF-8 is replaced. */
 final class AbciJson {
@@ -167,6 +167,6 @@ final class AbciJson {
         if (value instanceof Duration duration) {
             return param(TimeUnit.SECONDS.toNanos(duration.getSeconds()) + duration.getNanos());
         }
-        return TextNode.valueOf(value.toString());
+        return StringNode.valueOf(value.toString());
     }
 }

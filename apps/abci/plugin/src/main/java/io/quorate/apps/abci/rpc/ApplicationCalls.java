@@ -1,8 +1,5 @@
 package io.quorate.apps.abci.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
 import io.quorate.apps.abci.core.AbciHandshake;
@@ -32,6 +29,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** The methods that wait for the application or the pool. Their JSON is built on a worker. Thread-safe. */
 final class ApplicationCalls implements AdapterService.Listener {
@@ -87,7 +87,7 @@ final class ApplicationCalls implements AdapterService.Listener {
                 limit,
                 ticket,
                 pool -> unconfirmed(pool, pool.oldest().size())
-                        .set("txs", CometWire.lazyArray(pool.oldest(), tx -> TextNode.valueOf(AbciJson.base64(tx)))));
+                        .set("txs", CometWire.lazyArray(pool.oldest(), tx -> StringNode.valueOf(AbciJson.base64(tx)))));
     }
 
     CompletableFuture<JsonNode> poolSize(Ticket ticket) {

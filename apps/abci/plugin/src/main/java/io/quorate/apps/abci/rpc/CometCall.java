@@ -1,9 +1,5 @@
 package io.quorate.apps.abci.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.quorate.api.json.Json;
@@ -12,6 +8,10 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.IntNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A call, whose accessors throw a {@link CometException} for a malformed parameter. Unknown parameters are ignored.
@@ -32,11 +32,11 @@ record CometCall(JsonNode id, CometMethod method, JsonNode params, boolean inUri
     /** A request's id; JSON's null if it has no valid one. */
     static JsonNode idOf(JsonNode request) {
         JsonNode id = request.path("id");
-        return id.isNumber() || (id.isTextual() && id.asText().length() <= MAX_ID_LENGTH) ? id : NullNode.instance;
+        return id.isNumber() || (id.isString() && id.asString().length() <= MAX_ID_LENGTH) ? id : NullNode.instance;
     }
 
     static CometCall of(JsonNode request) {
-        if (idOf(request).isNull() || !request.path("method").isTextual()) {
+        if (idOf(request).isNull() || !request.path("method").isString()) {
             throw new CometException(
                     CometException.Kind.REQUEST,
                     "a call needs a method, and an id that is a number or a string of up to " + MAX_ID_LENGTH
@@ -47,7 +47,7 @@ record CometCall(JsonNode id, CometMethod method, JsonNode params, boolean inUri
             throw CometException.invalid("params must be an object or an array");
         }
         return new CometCall(
-                idOf(request), CometMethod.named(request.path("method").asText()), params, false);
+                idOf(request), CometMethod.named(request.path("method").asString("")), params, false);
     }
 
     static CometCall ofUri(String method, String query) {
@@ -122,7 +122,7 @@ record CometCall(JsonNode id, CometMethod method, JsonNode params, boolean inUri
             }
             if (value.startsWith("\"")) {
                 return Optional.of(ByteString.copyFromUtf8(
-                        Json.read(value.getBytes(StandardCharsets.UTF_8)).asText()));
+                        Json.read(value.getBytes(StandardCharsets.UTF_8)).asString()));
             }
             return Optional.empty();
         } catch (IllegalArgumentException e) {
@@ -136,9 +136,9 @@ record CometCall(JsonNode id, CometMethod method, JsonNode params, boolean inUri
 
     private Optional<String> value(String name) {
         JsonNode value = params.isArray() ? params.path(method.position(name)) : params.path(name);
-        if (value.isContainerNode()) {
+        if (value.isContainer()) {
             throw CometException.invalid(name + " must be neither an object nor an array");
         }
-        return value.isMissingNode() || value.isNull() ? Optional.empty() : Optional.of(value.asText());
+        return value.isMissingNode() || value.isNull() ? Optional.empty() : Optional.of(value.asString());
     }
 }

@@ -1,9 +1,5 @@
 package io.quorate.apps.abci.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
-import com.fasterxml.jackson.databind.util.RawValue;
 import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
 import io.quorate.apps.abci.core.AbciHandshake;
@@ -14,6 +10,10 @@ import io.quorate.apps.abci.proto.AdapterProto.AbciBlock;
 import io.quorate.apps.abci.proto.AdapterProto.CopyState;
 import io.quorate.crypto.hash.Hash;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
+import tools.jackson.databind.util.RawValue;
 
 /**
  * The chain as CometBFT shows it. What only CometBFT's consensus has is empty, or consists of zeros where CosmJS
@@ -110,7 +110,7 @@ final class CometChainJson {
         ObjectNode json = Json.object().set("block_id", id(block.getAfter().getBlockHash()));
         ObjectNode body = json.putObject("block").set("header", header(block));
         body.putObject("data")
-                .set("txs", CometWire.lazyArray(block.getTxsList(), tx -> TextNode.valueOf(AbciJson.base64(tx))));
+                .set("txs", CometWire.lazyArray(block.getTxsList(), tx -> StringNode.valueOf(AbciJson.base64(tx))));
         body.putObject("evidence").putArray("evidence");
         ObjectNode commit = body.putObject("last_commit").put("height", "0").put("round", 0);
         commit.set("block_id", id(ByteString.EMPTY));

@@ -1,7 +1,5 @@
 package io.quorate.apps.abci.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.NullNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.abci.core.AdapterFinding;
 import io.quorate.apps.abci.core.AdapterStatus;
@@ -13,6 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
 
 /** Answers requests on the workers, whichever way they have come. Errors become answers. Thread-safe. */
 final class CometDispatcher {
@@ -59,7 +59,7 @@ final class CometDispatcher {
                 return batch(request, new ArrayList<>(), ticket, subscriber);
             }
             // Clients read an error only from a response with the status 200, but probes read only the status.
-            boolean isProbe = request.path("method").asText().equals("health");
+            boolean isProbe = request.path("method").asString("").equals("health");
             return answer(
                             CometCall.idOf(request),
                             () -> CometCall.of(request),

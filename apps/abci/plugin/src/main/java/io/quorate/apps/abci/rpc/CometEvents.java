@@ -1,7 +1,5 @@
 package io.quorate.apps.abci.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.abci.core.BatchFormat;
 import io.quorate.apps.abci.proto.AbciProto.AbciEvent;
@@ -11,6 +9,8 @@ import io.quorate.apps.abci.store.ExecutedTx;
 import io.quorate.crypto.hash.Hash;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The events of one block, by number: NewBlock, NewBlockHeader, and a Tx for each transaction. Thread-safe. */
 final class CometEvents {

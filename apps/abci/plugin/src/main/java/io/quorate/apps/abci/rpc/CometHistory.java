@@ -1,9 +1,5 @@
 package io.quorate.apps.abci.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
 import io.quorate.apps.abci.core.AdapterStatus;
@@ -17,6 +13,10 @@ import io.quorate.apps.abci.store.TxSearch;
 import io.quorate.crypto.hash.Hash;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The methods that read the store. Each is given the committed height, and shows nothing above it. Thread-safe. */
 final class CometHistory {

@@ -1,6 +1,5 @@
 package io.quorate.apps.abci.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.apps.abci.core.AdapterSettings;
 import io.quorate.apps.abci.runtime.AdapterService;
 import io.quorate.apps.abci.store.RocksAdapterStore;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Serves CometBFT's RPC by {@code POST /}, by {@code GET /METHOD} and on the WebSocket {@code /websocket}, without

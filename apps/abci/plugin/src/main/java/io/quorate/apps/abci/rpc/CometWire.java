@@ -1,12 +1,5 @@
 package io.quorate.apps.abci.rpc;
 
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.POJONode;
 import io.quorate.api.json.Json;
 import io.quorate.api.json.UntrustedJson;
 import io.quorate.apps.abci.core.BatchFormat;
@@ -15,6 +8,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Function;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.POJONode;
 
 /** Reads and writes the messages of JSON-RPC within their limits. Failures are {@link CometException}s. */
 final class CometWire {
@@ -33,7 +33,6 @@ final class CometWire {
                     .maxTokenCount(MAX_TOKENS)
                     .maxNumberLength(32)
                     .build()))
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
     private CometWire() {}
@@ -50,7 +49,7 @@ final class CometWire {
                     CometException.Kind.REQUEST,
                     "the request has too many values, or an overlong number or name: send at most " + MAX_BATCH
                             + " calls");
-        } catch (IOException e) {
+        } catch (JacksonException | IOException e) {
             throw new CometException(CometException.Kind.PARSE, "the request is not valid JSON, or has a key twice");
         }
     }
@@ -99,7 +98,7 @@ final class CometWire {
         };
         try {
             MAPPER.writeValue(out, message);
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw CometException.of(e);
         }
         return out.toByteArray();

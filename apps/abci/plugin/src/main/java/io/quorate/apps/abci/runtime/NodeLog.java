@@ -1,7 +1,5 @@
 package io.quorate.apps.abci.runtime;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
 import io.quorate.apps.abci.core.AttestedLog;
@@ -25,6 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One log at a node, through its public RPC. Thread-safe.
@@ -76,7 +76,7 @@ record NodeLog(RpcClient node, String log, Executor executor, Executor steps, Co
                 "log.attest",
                 parameters,
                 Duration.ZERO,
-                answer -> answer.required("outcome").asText(),
+                answer -> answer.required("outcome").asString(),
                 then);
     }
 
@@ -93,11 +93,11 @@ record NodeLog(RpcClient node, String log, Executor executor, Executor steps, Co
             }
             entries.add(new FinalEntry(
                     index,
-                    entry.required("member").asText(),
+                    entry.required("member").asString(),
                     entry.required("timeMillis").asLong(),
-                    Hash.fromHex(entry.required("hash").asText()),
+                    Hash.fromHex(entry.required("hash").asString()),
                     ByteString.copyFrom(
-                            HexFormat.of().parseHex(entry.required("dataHex").asText()))));
+                            HexFormat.of().parseHex(entry.required("dataHex").asString()))));
         }
         return entries;
     }
@@ -108,13 +108,13 @@ record NodeLog(RpcClient node, String log, Executor executor, Executor steps, Co
                 answer.optional("agreed")
                         .map(state -> new StateAt(
                                 state.required("index").asLong(),
-                                Hash.fromHex(state.required("digest").asText()))),
+                                Hash.fromHex(state.required("digest").asString()))),
                 answer.optional("due").map(JsonNode::asLong),
                 answer.optional("window").map(JsonNode::asLong),
                 answer.required("members")
                         .valueStream()
                         .map(member -> new LogMember(
-                                member.required("name").asText(),
+                                member.required("name").asString(),
                                 member.optional("divergedAt").map(JsonNode::asLong)))
                         .toList(),
                 answer.required("skips")
@@ -122,7 +122,7 @@ record NodeLog(RpcClient node, String log, Executor executor, Executor steps, Co
                         .map(skip -> new SkipRange(
                                 skip.required("first").asLong(),
                                 skip.required("last").asLong(),
-                                skip.optional("member").map(JsonNode::asText)))
+                                skip.optional("member").map(JsonNode::asString)))
                         .toList());
     }
 

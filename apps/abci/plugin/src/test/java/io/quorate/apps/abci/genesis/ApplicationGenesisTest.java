@@ -68,7 +68,7 @@ class ApplicationGenesisTest {
         assertThat(sdk)
                 .isEqualTo(parse("'initial_height':'7','app_hash':'abcd','app_state':{ },'consensus_params':" + PARAMS
                         + "," + validators));
-        assertThat(sdk.validators().findValuesAsText("address"))
+        assertThat(sdk.validators().findValuesAsString("address"))
                 .containsExactly("72CD6E8422C407FB6D098690F1130B7DED7EC2F7");
     }
 

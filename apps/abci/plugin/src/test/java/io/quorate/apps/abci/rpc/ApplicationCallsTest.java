@@ -5,7 +5,6 @@ import static io.quorate.apps.abci.store.AbciBlocks.block;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.quorate.apps.abci.core.TxAdmission;
 import io.quorate.apps.abci.proto.AbciProto.TxResult;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class ApplicationCallsTest {
     private final CometWorkers workers = new CometWorkers(new LimitTree(Clocks.system()));
@@ -72,7 +72,7 @@ class ApplicationCallsTest {
         admission.complete(ScriptedAdapter.ACCEPTED);
         adapter.commit(block(2, "!a=1", "a=1", "!a=1"));
         assertThat(answer.join().get("height").asInt()).isEqualTo(2);
-        assertThat(answer.join().at("/tx_result/code").asText()).isEqualTo("0");
+        assertThat(answer.join().at("/tx_result/code").asString()).isEqualTo("0");
     }
 
     @Test
@@ -81,7 +81,7 @@ class ApplicationCallsTest {
                 new TxAdmission.Checked(TxResult.newBuilder().setCode(5).build()));
         JsonNode answer = calls.commit(copyFromUtf8("a=1"), ticket).join();
         assertThat(answer.at("/check_tx/code").asInt()).isEqualTo(5);
-        assertThat(answer.get("height").asText()).isEqualTo("0");
+        assertThat(answer.get("height").asString()).isEqualTo("0");
     }
 
     @Test

@@ -4,7 +4,6 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static io.quorate.apps.abci.store.AbciBlocks.block;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.api.json.Json;
@@ -52,6 +51,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 @Timeout(60)
 @Tag("full")
@@ -160,7 +160,7 @@ class CometRpcServerTest {
                         call("header_by_hash", "[\"B1\"]")))
                 .allSatisfy(response ->
                         assertThat(result(response)).isEqualTo(json("{\"header\":%s}", block.at("/block/header"))));
-        assertThat(result(get("header")).at("/header/height").asText()).isEqualTo("2");
+        assertThat(result(get("header")).at("/header/height").asString()).isEqualTo("2");
         assertThat(result(get("block_by_hash?hash=0x" + ZEROS))).isEqualTo(json("""
                 {"block_id":{"hash":"","parts":{"total":0,"hash":""}},"block":null}"""));
         assertThat(result(get("header_by_hash?hash=0x" + ZEROS))).isEqualTo(json("{\"header\":null}"));
@@ -187,7 +187,7 @@ class CometRpcServerTest {
     }
 
     private List<String> listed(String range) {
-        return result(get("blockchain?" + range)).findValuesAsText("height");
+        return result(get("blockchain?" + range)).findValuesAsString("height");
     }
 
     @Test
@@ -218,7 +218,7 @@ class CometRpcServerTest {
         assertThat(result(get("header_by_hash?hash=0xB1")).get("header").isNull())
                 .isTrue();
         assertThat(error(get("tx?hash=0x" + HASH))).isEqualTo("tx (" + HASH + ") not found");
-        assertThat(result(get("status")).at("/sync_info/earliest_block_hash").asText())
+        assertThat(result(get("status")).at("/sync_info/earliest_block_hash").asString())
                 .isEqualTo(ZEROS);
         for (String query : List.of("tx.height=1", "tx.height<9", "app.a=1", "tx.hash='" + HASH + "'")) {
             assertThat(found(query, "")).isEqualTo("0:");
@@ -358,7 +358,7 @@ class CometRpcServerTest {
                 .join()
                 .body());
         assertThat(answers.get(0).has("result")).isTrue();
-        assertThat(answers.at("/1/error/data").asText()).contains("exceeds 16 MiB");
+        assertThat(answers.at("/1/error/data").asString()).contains("exceeds 16 MiB");
     }
 
     @Test
@@ -371,7 +371,7 @@ class CometRpcServerTest {
         String longest = "x".repeat(BatchFormat.MAX_TX_BYTES);
         List<String> batch =
                 List.of(request(7, "broadcast_tx_sync", tx(longest)), "5", request(8, "broadcast_tx_async", tx("b")));
-        assertThat(json(post("", batch.toString()).join().body()).findValuesAsText("id"))
+        assertThat(json(post("", batch.toString()).join().body()).findValuesAsString("id"))
                 .containsExactly("7", "null", "8");
         assertThat(adapter.submitted).containsExactly("a=1", "a=1", longest, "b");
     }
@@ -465,7 +465,7 @@ class CometRpcServerTest {
                  "events":{"app.a":["1"],"tm.event":["Tx"],"tx.hash":["%1$s"],"tx.height":["1"]}}""", HASH, RESULT));
         adapter.report(Code.APPLICATION_LOST);
         for (int id = 0; id < queries.size(); id++) {
-            assertThat(received.take().at("/error/data").asText())
+            assertThat(received.take().at("/error/data").asString())
                     .startsWith("subscription was canceled after height 1 (reason: application_lost");
         }
     }
@@ -538,8 +538,8 @@ class CometRpcServerTest {
     /** The total, and the page's heights and indexes. */
     private String found(String query, String more) {
         JsonNode result = result(search(query, more));
-        StringBuilder text = new StringBuilder(result.get("total_count").asText() + ":");
-        result.get("txs").forEach(tx -> text.append(" " + tx.get("height").asText() + "." + tx.get("index")));
+        StringBuilder text = new StringBuilder(result.get("total_count").asString() + ":");
+        result.get("txs").forEach(tx -> text.append(" " + tx.get("height").asString() + "." + tx.get("index")));
         return text.toString();
     }
 
@@ -580,7 +580,7 @@ class CometRpcServerTest {
     }
 
     private static String error(HttpResponse<String> response) {
-        return json(response.body()).at("/error/data").asText();
+        return json(response.body()).at("/error/data").asString();
     }
 
     private static JsonNode json(String text, Object... values) {

@@ -4,7 +4,6 @@ import static io.quorate.apps.abci.store.AbciBlocks.block;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.abci.core.AdapterFinding;
 import io.quorate.apps.abci.store.RocksAdapterStore;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class CometSubscriberTest implements SocketPeer {
     private final Deque<Runnable> tasks = new ArrayDeque<>();
@@ -119,7 +119,7 @@ class CometSubscriberTest implements SocketPeer {
         unread += text.length;
         JsonNode message = Json.read(text);
         return sent.add(message.at(message.has("error") ? "/error/data" : "/result/events/tx.height/0")
-                .asText());
+                .asString());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.quorate.apps.approvals.client;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.receipt.ProvingReader;
 import io.quorate.client.About;
@@ -9,6 +8,7 @@ import io.quorate.modules.approvals.ApprovalEntries;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.Receipt;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Asks for a receipt about a policy. */
 public sealed interface AboutPolicy extends About {

@@ -1,6 +1,5 @@
 package io.quorate.apps.approvals.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.rpc.AsOf;
 import io.quorate.modules.approvals.Attempt;
@@ -10,6 +9,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** The results of the methods {@code approvals.*}. */
 public final class ApprovalAnswers {

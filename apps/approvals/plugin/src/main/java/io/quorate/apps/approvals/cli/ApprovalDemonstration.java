@@ -1,6 +1,5 @@
 package io.quorate.apps.approvals.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
@@ -51,6 +50,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The devnet's demonstration of approvals: a policy is published, three approvers sign their votes on a release, and a

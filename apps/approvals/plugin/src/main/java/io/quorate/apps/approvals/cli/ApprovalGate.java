@@ -1,6 +1,5 @@
 package io.quorate.apps.approvals.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.approvals.client.ApprovalQuery;
 import io.quorate.cli.audit.GateCommand;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate gate --policy}: waits until a request is approved, or no longer waits for votes. */
 @Command(

@@ -1,6 +1,5 @@
 package io.quorate.apps.approvals.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.approvals.client.ApprovalQuery;
 import io.quorate.apps.approvals.client.ApprovalResult;
@@ -14,6 +13,7 @@ import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.protocol.receipt.Outcome;
 import java.time.Instant;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Presents what a receipt says about a request, in the same way for {@code verify} and {@code gate}. */
 record ApprovalReport(ApprovalResult result, ApprovalQuery query) {

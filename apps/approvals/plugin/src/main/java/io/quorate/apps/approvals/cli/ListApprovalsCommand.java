@@ -1,6 +1,5 @@
 package io.quorate.apps.approvals.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.approvals.client.ApprovalAnswers;
 import io.quorate.apps.approvals.client.AttemptSummary;
@@ -20,6 +19,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate approval list}. */
 @Command(

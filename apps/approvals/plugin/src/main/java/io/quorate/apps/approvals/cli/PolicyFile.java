@@ -1,8 +1,5 @@
 package io.quorate.apps.approvals.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.quorate.api.text.Nearest;
 import io.quorate.api.text.Quoted;
 import io.quorate.api.text.Syntax;
@@ -18,6 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.toml.TomlMapper;
 
 /** Reads the short TOML file from which a version of a policy is made. See policies.md, The policy file. */
 final class PolicyFile {
@@ -40,7 +40,7 @@ final class PolicyFile {
         JsonNode root;
         try {
             root = new TomlMapper().readTree(TextFile.read(path, MAX_BYTES));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw OperatorException.usage(path + " is not valid TOML: " + Syntax.problem(e));
         } catch (IOException e) {
             throw OperatorException.usage("cannot read " + path + ": " + FileErrors.reason(e));
@@ -57,8 +57,7 @@ final class PolicyFile {
     private void set(String setting, JsonNode value) {
         switch (setting) {
             case "name" ->
-                draft.name(
-                        require(value.isTextual(), setting, "a string", value).textValue());
+                draft.name(require(value.isString(), setting, "a string", value).stringValue());
             case "min-groups" -> draft.minGroups(number(setting, value));
             case "per-group" -> draft.perGroup(number(setting, value));
             case "amendment-groups" -> draft.amendmentGroups(number(setting, value));
@@ -93,11 +92,11 @@ final class PolicyFile {
             List<String> texts = new ArrayList<>();
             for (JsonNode item : entry.getValue().isArray() ? entry.getValue() : List.of(entry.getValue())) {
                 texts.add(require(
-                                item.isTextual(),
+                                item.isString(),
                                 Quoted.of(entry.getKey()) + " in [" + setting + "]",
                                 "a string or a list of strings",
                                 item)
-                        .textValue());
+                        .stringValue());
             }
             problems.check(() -> entries.accept(entry.getKey(), texts));
         }

@@ -1,6 +1,5 @@
 package io.quorate.apps.approvals.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.apps.approvals.client.ApprovalAnswers;
@@ -16,6 +15,7 @@ import io.quorate.node.errors.OperatorException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate approval prune}: approvals.md, Attempts. */
 @Command(

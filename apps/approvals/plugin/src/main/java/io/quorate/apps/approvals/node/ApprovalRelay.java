@@ -1,6 +1,5 @@
 package io.quorate.apps.approvals.node;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.apps.approvals.client.ApprovalAnswers.Sent;
@@ -44,6 +43,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Sends calls of the module "approvals" in transactions of the node's operator key (approvals.md, Relaying). The node's
@@ -60,8 +60,8 @@ final class ApprovalRelay {
     /** Openings leave one part in this many of the member's storage budget to everything else. */
     private static final int RESERVE_DIVISOR = 4;
 
-    private static final TextNode NO_BUDGET = TextNode.valueOf(RejectionCode.BUDGET_EXHAUSTED.name());
-    private static final TextNode BAD_SIGNATURE = TextNode.valueOf(ApprovalFailures.INVALID_SIGNATURE.code());
+    private static final StringNode NO_BUDGET = StringNode.valueOf(RejectionCode.BUDGET_EXHAUSTED.name());
+    private static final StringNode BAD_SIGNATURE = StringNode.valueOf(ApprovalFailures.INVALID_SIGNATURE.code());
 
     private final NodeService node;
     private final StateReads reads;
@@ -138,7 +138,7 @@ final class ApprovalRelay {
                     && signature.isPresent()
                     && wasSignedWithCrLf(call, signature.get(), state)) {
                 throw SignedCalls.refused(
-                        BAD_SIGNATURE.textValue(),
+                        BAD_SIGNATURE.stringValue(),
                         "the statement was signed with CRLF line ends: save it with LF line ends, and sign it again");
             }
             throw e;

@@ -1,6 +1,5 @@
 package io.quorate.apps.approvals.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.module.ProtoJson;
@@ -22,6 +21,7 @@ import io.quorate.node.rpc.methods.StateReads;
 import io.quorate.node.runtime.NodeService;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import tools.jackson.databind.JsonNode;
 
 /** The methods that change policies and their attempts (approvals.md, Relaying). */
 record StatementMethods(NodeService node, StateReads reads, ApprovalRelay relay) {

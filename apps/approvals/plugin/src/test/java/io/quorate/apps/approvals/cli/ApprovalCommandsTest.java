@@ -3,7 +3,6 @@ package io.quorate.apps.approvals.cli;
 import static io.quorate.apps.approvals.cli.Organisations.FILE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.chain.module.Encoding;
 import io.quorate.cli.CommandResult;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** approvals.md: requesting, voting and verifying under one version, with Quorate's own keys and without ssh-keygen. */
 @Tag("full")
@@ -247,7 +247,7 @@ class ApprovalCommandsTest {
         JsonNode json =
                 Json.read(Encoding.utf8(all.verify("v2", FILE + " --json").out()));
         assertThat(json.path("approved").asBoolean(true)).isFalse();
-        assertThat(json.path("status").asText()).isEqualTo("WAITING");
+        assertThat(json.path("status").asString()).isEqualTo("WAITING");
         assertThat(json.path("missing")).hasSize(3);
     }
 

@@ -59,7 +59,7 @@ class ApprovalPruningTest {
         cluster.awaitBlocks(2);
         String recommended = Json.read(Encoding.utf8(all.ci.output("status --json")))
                 .path("trustedBlock")
-                .asText();
+                .asString();
         NodeService node = cluster.node("alice").node();
         TrustedBlock arbitrary = TrustedBlock.of(node.blocks()
                 .header(TrustedBlock.parse(recommended).height().next())

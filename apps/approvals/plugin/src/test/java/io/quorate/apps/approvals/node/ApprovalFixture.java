@@ -1,6 +1,5 @@
 package io.quorate.apps.approvals.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.node.rpc.FakeNode;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A node of the member alice that has pinned and published a {@link TestPolicy}, with people of alice, bob and charlie.
@@ -62,6 +62,6 @@ public abstract class ApprovalFixture {
     }
 
     static String status(JsonNode sent) {
-        return sent.at("/result/verdict/status").textValue();
+        return sent.at("/result/verdict/status").stringValue();
     }
 }

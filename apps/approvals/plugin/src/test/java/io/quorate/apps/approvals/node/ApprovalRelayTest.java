@@ -5,7 +5,6 @@ import static io.quorate.modules.proto.ApprovalsProto.Choice.REJECT;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.WITHDRAW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.TokenAnswers.Token;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -37,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The methods {@code approvals.statement}, {@code approvals.relay} and {@code approvals.send} (approvals.md, Relaying).
@@ -50,18 +50,18 @@ class ApprovalRelayTest extends ApprovalFixture {
     private String refusal(Map<String, Object> call, Object signature) {
         return refusal(Map.of("call", call.get("call"), "signature", signature))
                 .get("message")
-                .textValue();
+                .stringValue();
     }
 
     private static String code(JsonNode error) {
-        return error.at("/data/code").textValue();
+        return error.at("/data/code").stringValue();
     }
 
     /** Signs the statement that the node gives for a call, as ssh-keygen would. */
     private String signature(Map<String, Object> call, Signer key, String namespace) {
         String statement = rpc.result("approvals.statement", json(Map.of("call", call.get("call"))))
                 .get("statement")
-                .textValue();
+                .stringValue();
         return SshSignature.sign(key, namespace, statement.getBytes(StandardCharsets.UTF_8))
                 .toText();
     }
@@ -112,7 +112,7 @@ class ApprovalRelayTest extends ApprovalFixture {
         JsonNode error = refusal(TestPolicy.signed(StatementCalls.open(request), "ci", () -> changed));
 
         assertThat(code(error)).isEqualTo("INVALID_SIGNATURE");
-        assertThat(error.get("message").textValue()).contains("save it with LF line ends");
+        assertThat(error.get("message").stringValue()).contains("save it with LF line ends");
     }
 
     @Test
@@ -276,7 +276,7 @@ class ApprovalRelayTest extends ApprovalFixture {
                         .setPolicy(policy.name())
                         .setMember("alice")
                         .setKey(PolicyKeys.encode(TestPolicy.key("ann")))));
-        assertThat(rpc.error("approvals.statement", json(lift)).get("message").textValue())
+        assertThat(rpc.error("approvals.statement", json(lift)).get("message").stringValue())
                 .contains("is not revoked");
         send(policy.revoke("ann", false));
         assertThat(code(refusal(vote))).isEqualTo("SIGNER_REVOKED");
@@ -304,7 +304,7 @@ class ApprovalRelayTest extends ApprovalFixture {
         JsonNode approval = refusal(policy.vote("cat", APPROVE, requests.get(0), 1));
 
         assertThat(code(approval)).isEqualTo("BUDGET_EXHAUSTED");
-        assertThat(approval.get("message").textValue()).contains("member alice", "another member's node");
+        assertThat(approval.get("message").stringValue()).contains("member alice", "another member's node");
         assertThat(approval.at("/data/retryAfterMillis").longValue()).isPositive();
         for (Opening request : requests) {
             assertThat(status(relay(policy.vote("cat", REJECT, request, 1)))).isEqualTo("WAITING");
@@ -328,7 +328,7 @@ class ApprovalRelayTest extends ApprovalFixture {
             answer = rpc.call("approvals.relay", json(policy.open(policy.request("bot", "spam-" + number++, 1))));
         } while (answer.has("result"));
 
-        assertThat(answer.at("/error/message").textValue()).contains("less than a quarter", "another member's node");
+        assertThat(answer.at("/error/message").stringValue()).contains("less than a quarter", "another member's node");
         assertThat(status(relay(policy.vote("ann", APPROVE, honest, 1)))).isEqualTo("WAITING");
         assertThat(rpc.call("kv.put", "['colour','blue']").has("result")).isTrue();
     }
@@ -362,7 +362,7 @@ class ApprovalRelayTest extends ApprovalFixture {
         try (RpcHarness stranger = new RpcHarness(directory.resolve("public"), open, rpc.node)) {
             assertThat(stranger.error("approvals.relay", json(other.open(other.request("v2"))))
                             .get("message")
-                            .textValue())
+                            .stringValue())
                     .contains("only for the policies that its operator has pinned");
             open.access()
                     .tokens()

@@ -5,7 +5,6 @@ import static io.quorate.modules.proto.ApprovalsProto.Choice.REJECT;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.WITHDRAW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.apps.approvals.client.PolicyReference;
@@ -30,6 +29,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The methods that read policies and attempts. {@code GoldenAnswersTest} has their whole answers. */
 @Tag("full")
@@ -49,7 +49,7 @@ class PolicyMethodsTest extends ApprovalFixture {
     private List<String> waiting(String filter) {
         return rpc.result("approvals.waiting", "{" + filter + "}")
                 .get("attempts")
-                .findValuesAsText("name");
+                .findValuesAsString("name");
     }
 
     /** Those of ann, ben and cat for whose keys anything waits. */
@@ -107,8 +107,8 @@ class PolicyMethodsTest extends ApprovalFixture {
 
         assertThat(awaited()).containsExactly("cat");
         JsonNode attempt = get("'name':'v1'").get("attempt");
-        assertThat(attempt.at("/summary/status").textValue()).isEqualTo("WAITING");
-        assertThat(attempt.get("votes").findValuesAsText("standing")).containsExactly("STOLEN", "STANDS");
+        assertThat(attempt.at("/summary/status").stringValue()).isEqualTo("WAITING");
+        assertThat(attempt.get("votes").findValuesAsString("standing")).containsExactly("STOLEN", "STANDS");
     }
 
     @Test
@@ -121,8 +121,8 @@ class PolicyMethodsTest extends ApprovalFixture {
         JsonNode answer = rpc.result("approvals.waiting", "{}");
 
         assertThat(answer.toString()).doesNotContain("bait");
-        assertThat(answer.get("policies")).extracting(JsonNode::textValue).containsExactly("alice/releases");
-        assertThat(answer.get("unknownPins")).extracting(JsonNode::textValue).containsExactly("bob/absent");
+        assertThat(answer.get("policies")).extracting(JsonNode::stringValue).containsExactly("alice/releases");
+        assertThat(answer.get("unknownPins")).extracting(JsonNode::stringValue).containsExactly("bob/absent");
         assertThat(waiting("")).as("pinned twice, and listed once").containsExactly("v1");
         assertThat(waiting("'policy':'" + other.pin() + "'")).containsExactly("bait");
         assertThat(reported().requests()).isEmpty();
@@ -145,7 +145,8 @@ class PolicyMethodsTest extends ApprovalFixture {
         JsonNode found = rpc.result("approvals.policy", "['" + policy.pin() + "']");
         assertThat(found.at("/policy/number").intValue()).isEqualTo(2);
         assertThat(waiting("")).isEmpty();
-        assertThat(get("'name':'v1'").at("/attempt/summary/lapse").textValue()).isEqualTo("POLICY_AMENDED");
+        assertThat(get("'name':'v1'").at("/attempt/summary/lapse").stringValue())
+                .isEqualTo("POLICY_AMENDED");
     }
 
     @Test
@@ -165,7 +166,7 @@ class PolicyMethodsTest extends ApprovalFixture {
 
         JsonNode answer = rpc.result("approvals.waiting", "{}");
 
-        assertThat(answer.get("attempts").findValuesAsText("name")).containsExactlyInAnyOrder("v1", "v2");
+        assertThat(answer.get("attempts").findValuesAsString("name")).containsExactlyInAnyOrder("v1", "v2");
         assertThat(answer.get("complete").booleanValue()).isTrue();
     }
 
@@ -187,7 +188,7 @@ class PolicyMethodsTest extends ApprovalFixture {
 
         JsonNode answer = rpc.result("approvals.waiting", "{}");
 
-        assertThat(answer.get("attempts").findValuesAsText("name")).containsExactly("v1");
+        assertThat(answer.get("attempts").findValuesAsString("name")).containsExactly("v1");
         assertThat(answer.get("complete").booleanValue()).isFalse();
         assertThat(reported(policy.name()).complete()).isFalse();
     }
@@ -236,11 +237,11 @@ class PolicyMethodsTest extends ApprovalFixture {
         String after = "";
         while (true) {
             JsonNode page = rpc.result("approvals.list", "{'policy':'alice/releases'," + filter + after + "}");
-            names.addAll(page.get("attempts").findValuesAsText("name"));
+            names.addAll(page.get("attempts").findValuesAsString("name"));
             if (!page.has("next")) {
                 return names;
             }
-            after = ",'after':'" + page.get("next").textValue() + "'";
+            after = ",'after':'" + page.get("next").stringValue() + "'";
         }
     }
 
@@ -255,7 +256,7 @@ class PolicyMethodsTest extends ApprovalFixture {
         assertThat(all("'limit':1")).containsExactly("b");
         assertThat(rpc.error("approvals.get", "['alice/releases','a']")
                         .get("message")
-                        .textValue())
+                        .stringValue())
                 .contains("was pruned");
     }
 
@@ -271,7 +272,7 @@ class PolicyMethodsTest extends ApprovalFixture {
         assertThat(earlier)
                 .extracting(attempt -> attempt.at("/summary/attempt").intValue())
                 .containsExactly(12, 11, 10, 9, 8, 7, 6, 5, 4, 3, 1);
-        assertThat(earlier.at("/10/objections").findValuesAsText("signer")).containsExactly("ann");
+        assertThat(earlier.at("/10/objections").findValuesAsString("signer")).containsExactly("ann");
         assertThat(get("'name':'v1','attempt':2").get("earlier")).hasSize(1);
     }
 

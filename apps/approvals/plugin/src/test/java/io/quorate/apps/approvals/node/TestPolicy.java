@@ -1,6 +1,5 @@
 package io.quorate.apps.approvals.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.crypto.hash.Sha256;
@@ -30,6 +29,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Builds the parameters of {@code approvals.send} and {@code approvals.relay} for version 1 of a policy. Any two of

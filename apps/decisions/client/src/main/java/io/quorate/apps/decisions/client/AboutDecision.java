@@ -1,9 +1,9 @@
 package io.quorate.apps.decisions.client;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.client.About;
 import io.quorate.protocol.types.Receipt;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Asks for the receipt of a decision, by its topic. The receipt may prove that there is none.

@@ -1,6 +1,5 @@
 package io.quorate.apps.decisions.client;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.AsOf;
@@ -13,6 +12,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The results of {@code system.quorum.*}, {@code system.batch.process} and {@code system.get_state}. */
 public final class DecisionAnswers {

@@ -1,6 +1,5 @@
 package io.quorate.apps.decisions.client;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.application.EntryKinds;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.store.TableKeys;
@@ -15,6 +14,7 @@ import io.quorate.protocol.types.BlockTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The entries of a decision in receipts. See receipts.md. */
 public final class DecisionEntries implements EntryKinds {

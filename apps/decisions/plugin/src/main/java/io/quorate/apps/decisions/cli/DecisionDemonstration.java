@@ -1,6 +1,5 @@
 package io.quorate.apps.decisions.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.text.Quoted;
 import io.quorate.apps.decisions.client.AboutDecision;
@@ -14,6 +13,7 @@ import io.quorate.client.RpcErrorException;
 import io.quorate.protocol.receipt.Outcome;
 import java.io.IOException;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The devnet's demonstration of decisions: two of three voters decide a question, and a receipt proves the result. */
 final class DecisionDemonstration implements Demonstration {

@@ -1,6 +1,5 @@
 package io.quorate.apps.decisions.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.apps.decisions.client.DecisionAnswers.DecisionList;
 import io.quorate.apps.decisions.client.DecisionAnswers.ListedDecision;
 import io.quorate.cli.rpc.RpcClient;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads the decisions that match the filters of {@code system.quorum.list}, and then those that newly match. Not

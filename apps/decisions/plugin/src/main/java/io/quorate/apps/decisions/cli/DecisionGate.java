@@ -1,6 +1,5 @@
 package io.quorate.apps.decisions.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Names;
@@ -14,6 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate gate --any-rules}: waits until a decision is closed. */
 @Command(

@@ -1,7 +1,5 @@
 package io.quorate.apps.decisions.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.decisions.client.DecisionAnswers.Changed;
 import io.quorate.cli.rpc.RpcClient;
@@ -12,6 +10,8 @@ import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.execution.QuorumCalls;
 import java.util.Locale;
 import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A decision to open, signed either with the caller's key or by the node. Its names must be complete. */
 record DecisionOpening(String decision, DecisionRules rules) {

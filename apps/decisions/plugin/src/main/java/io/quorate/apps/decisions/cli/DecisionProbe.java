@@ -1,6 +1,5 @@
 package io.quorate.apps.decisions.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.Quoted;
@@ -17,6 +16,7 @@ import io.quorate.modules.decisions.Electorate;
 import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Asks a node for a decision. With a verifier it reads nothing but receipts, so all that it returns is proven.

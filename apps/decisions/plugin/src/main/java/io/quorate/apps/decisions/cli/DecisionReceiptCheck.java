@@ -1,6 +1,5 @@
 package io.quorate.apps.decisions.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.decisions.client.DecisionEntries;
 import io.quorate.apps.decisions.client.DecisionJson;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Checks and shows the decision that a receipt proves, with its votes. */
 @Command(

@@ -1,6 +1,5 @@
 package io.quorate.apps.decisions.node;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.json.Values;
@@ -35,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The methods {@code system.quorum.vote} and {@code system.batch.process}: votes that the node signs for its instances.
@@ -136,7 +136,8 @@ final class VoteMethods {
                 new BatchResult(results),
                 Map.of(
                         "txIds",
-                        Json.array().addAll(ids.stream().map(TextNode::valueOf).toList())));
+                        Json.array()
+                                .addAll(ids.stream().map(StringNode::valueOf).toList())));
     }
 
     private static Voted votedOf(Outcome outcome) {

@@ -2,7 +2,6 @@ package io.quorate.apps.decisions.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.cli.PartialAnswers;
@@ -14,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 class DecisionTextTest {
     private final ObjectNode decision = Json.object()

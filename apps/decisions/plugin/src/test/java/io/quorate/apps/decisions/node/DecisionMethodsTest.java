@@ -2,7 +2,6 @@ package io.quorate.apps.decisions.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.module.Operation;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Calls the methods for decisions on a node with the real ledger. */
 class DecisionMethodsTest extends LedgerRpcFixture {
@@ -28,7 +28,7 @@ class DecisionMethodsTest extends LedgerRpcFixture {
         for (String instance : List.of("a", "b", "c")) {
             JsonNode registered = rpc.result("system.register", "{'instanceId':'" + instance + "'}");
             assertThat(registered.get("registered").booleanValue()).isTrue();
-            assertThat(registered.get("publicKey").textValue()).hasSize(64);
+            assertThat(registered.get("publicKey").stringValue()).hasSize(64);
         }
         JsonNode first = rpc.result("system.quorum.vote", "['a', 'lunch', 'soup', 3]");
         assertThat(first.get("voted").booleanValue()).isTrue();
@@ -38,32 +38,32 @@ class DecisionMethodsTest extends LedgerRpcFixture {
 
         JsonNode again = rpc.error("system.quorum.vote", "['a', 'lunch', 'soup']");
         assertThat(again.get("code").intValue()).isEqualTo(-32000);
-        assertThat(again.at("/data/code").textValue()).isEqualTo("ALREADY_VOTED");
-        assertThat(again.at("/data/txId").textValue()).hasSize(64);
+        assertThat(again.at("/data/code").stringValue()).isEqualTo("ALREADY_VOTED");
+        assertThat(again.at("/data/txId").stringValue()).hasSize(64);
 
         JsonNode mismatch = rpc.error("system.quorum.vote", "['b', 'lunch', 'soup', 5]");
-        assertThat(mismatch.at("/data/code").textValue()).isEqualTo("RULES_MISMATCH");
+        assertThat(mismatch.at("/data/code").stringValue()).isEqualTo("RULES_MISMATCH");
 
         JsonNode second = rpc.result("system.quorum.vote", "['b', 'lunch', 'soup']");
         assertThat(second.get("quorumReached").booleanValue()).isTrue();
-        assertThat(second.get("finalDecision").textValue()).isEqualTo("soup");
+        assertThat(second.get("finalDecision").stringValue()).isEqualTo("soup");
         assertThat(second.get("voteCount").intValue()).isEqualTo(2);
-        assertThat(rpc.result("tx.get", "['" + second.get("txId").textValue() + "']")
+        assertThat(rpc.result("tx.get", "['" + second.get("txId").stringValue() + "']")
                         .get("height"))
                 .isEqualTo(second.get("height"));
 
         JsonNode late = rpc.error("system.quorum.vote", "['c', 'lunch', 'salad']");
-        assertThat(late.at("/data/code").textValue()).isEqualTo("DECISION_CLOSED");
+        assertThat(late.at("/data/code").stringValue()).isEqualTo("DECISION_CLOSED");
 
         JsonNode state = rpc.result("system.get_state", "{'decision':'lunch','instanceId':'b'}");
-        assertThat(state.at("/decision/status").textValue()).isEqualTo("DECIDED");
-        assertThat(state.at("/decision/result").textValue()).isEqualTo("soup");
+        assertThat(state.at("/decision/status").stringValue()).isEqualTo("DECIDED");
+        assertThat(state.at("/decision/result").stringValue()).isEqualTo("soup");
         assertThat(state.at("/decision/votes")).hasSize(2);
         assertThat(state.at("/decision/tally/0/weight").intValue()).isEqualTo(2);
-        assertThat(state.at("/instance/vote/value").textValue()).isEqualTo("soup");
+        assertThat(state.at("/instance/vote/value").stringValue()).isEqualTo("soup");
         JsonNode whole = rpc.result("system.get_state", "{}").get("summary");
         assertThat(whole.get("instances").intValue()).isEqualTo(3);
-        assertThat(whole.at("/latestDecisions/0/topic").textValue()).isEqualTo("lunch");
+        assertThat(whole.at("/latestDecisions/0/topic").stringValue()).isEqualTo("lunch");
     }
 
     /** limits.md, HTTP: page sizes are bounded. */
@@ -83,7 +83,7 @@ class DecisionMethodsTest extends LedgerRpcFixture {
                     .isEqualTo(3);
             assertThat(page.at("/decision/tallyCount").intValue()).isEqualTo(1);
             assertThat(page.at("/decision/nextOffset").asInt(-1)).isEqualTo(offset == 0 ? 2 : -1);
-            voters.addAll(votes.findValuesAsText("instanceId"));
+            voters.addAll(votes.findValuesAsString("instanceId"));
         }
         assertThat(voters).containsExactly("alice/a", "alice/b", "alice/c");
         for (String tooLong : List.of(
@@ -94,7 +94,7 @@ class DecisionMethodsTest extends LedgerRpcFixture {
             String[] call = tooLong.split(" ", 2);
             JsonNode error = rpc.error(call[0], call[1]);
             assertThat(error.get("code").intValue()).as(tooLong).isEqualTo(-32602);
-            assertThat(error.at("/data/parameter").textValue()).as(tooLong).isEqualTo("limit");
+            assertThat(error.at("/data/parameter").stringValue()).as(tooLong).isEqualTo("limit");
         }
     }
 
@@ -102,8 +102,8 @@ class DecisionMethodsTest extends LedgerRpcFixture {
     void theErrorForAnUnknownInstanceSuggestsToRegister() {
         JsonNode error = rpc.error("system.quorum.vote", "['nobody', 'lunch', 'soup']");
         assertThat(error.get("code").intValue()).isEqualTo(-32006);
-        assertThat(error.at("/data/code").textValue()).isEqualTo("NOT_REGISTERED");
-        assertThat(error.get("message").textValue()).contains("system.register");
+        assertThat(error.at("/data/code").stringValue()).isEqualTo("NOT_REGISTERED");
+        assertThat(error.get("message").stringValue()).contains("system.register");
     }
 
     @Test
@@ -122,7 +122,7 @@ class DecisionMethodsTest extends LedgerRpcFixture {
     private void assertNamed(String params, String parameter) {
         JsonNode error = rpc.error("system.quorum.vote", params);
         assertThat(error.get("code").intValue()).isEqualTo(-32602);
-        assertThat(error.at("/data/parameter").textValue()).isEqualTo(parameter);
+        assertThat(error.at("/data/parameter").stringValue()).isEqualTo(parameter);
     }
 
     /** Lengths are counted in code points, as in the ledger. */
@@ -136,7 +136,7 @@ class DecisionMethodsTest extends LedgerRpcFixture {
                 .isEqualTo(-32003);
         assertThat(rpc.error("system.get_state", "{'decision':'" + topic + "x'}")
                         .at("/data/parameter")
-                        .textValue())
+                        .stringValue())
                 .isEqualTo("decision");
     }
 
@@ -155,14 +155,14 @@ class DecisionMethodsTest extends LedgerRpcFixture {
         assertThat(results.at("/0/voted").booleanValue()).isTrue();
         assertThat(results.at("/1/voted").booleanValue()).isFalse();
         assertThat(results.at("/1/error/code").intValue()).isEqualTo(-32006);
-        assertThat(results.at("/2/error/data/code").textValue()).isEqualTo("ALREADY_VOTED");
-        assertThat(results.at("/3/finalDecision").textValue()).isEqualTo("x");
+        assertThat(results.at("/2/error/data/code").stringValue()).isEqualTo("ALREADY_VOTED");
+        assertThat(results.at("/3/finalDecision").stringValue()).isEqualTo("x");
         assertThat(rpc.node.batches().get(2)).as("votes submitted together").hasSize(3);
         JsonNode empty = rpc.error("system.batch.process", "[[]]");
-        assertThat(empty.at("/data/parameter").textValue()).isEqualTo("votes");
+        assertThat(empty.at("/data/parameter").stringValue()).isEqualTo("votes");
         JsonNode unknown =
                 rpc.error("system.batch.process", "[[{'instanceId':'a','decision':'d','value':'x','colour':'red'}]]");
-        assertThat(unknown.get("message").textValue()).contains("[0]").contains("colour");
+        assertThat(unknown.get("message").stringValue()).contains("[0]").contains("colour");
     }
 
     /** Parameters that open a secret ballot, with deadlines in milliseconds from now. */
@@ -192,9 +192,9 @@ class DecisionMethodsTest extends LedgerRpcFixture {
         rpc.result("system.register", "['a']");
         rpc.result("system.register", "['b']");
         JsonNode opened = rpc.result("system.quorum.open", secret("hidden", 60_000, 120_000));
-        assertThat(opened.at("/decision/status").textValue()).isEqualTo("COMMITTING");
-        assertThat(opened.at("/decision/rules/ballot").textValue()).isEqualTo("secret");
-        assertThat(opened.get("txId").textValue()).hasSize(64);
+        assertThat(opened.at("/decision/status").stringValue()).isEqualTo("COMMITTING");
+        assertThat(opened.at("/decision/rules/ballot").stringValue()).isEqualTo("secret");
+        assertThat(opened.get("txId").stringValue()).hasSize(64);
         for (String instance : List.of("a", "b")) {
             String made = commitment("hidden", instance, "red", nonce(7));
             JsonNode committed = rpc.result("system.quorum.commit", "['" + instance + "','hidden','" + made + "']");
@@ -214,14 +214,14 @@ class DecisionMethodsTest extends LedgerRpcFixture {
         rpc.result("tx.submit", "['" + hex(signed(reveal)) + "']");
         assertThat(rpc.error("system.quorum.reveal", "['a','hidden','blue','" + nonce(7) + "']")
                         .at("/data/code")
-                        .textValue())
+                        .stringValue())
                 .isEqualTo("INVALID_REVEAL");
         JsonNode revealed = rpc.result("system.quorum.reveal", "['a','hidden','red','" + nonce(7) + "']");
-        assertThat(revealed.at("/decision/status").textValue()).isEqualTo("REVEALING");
+        assertThat(revealed.at("/decision/status").stringValue()).isEqualTo("REVEALING");
         assertThat(revealed.at("/decision/commits/0/revealed").booleanValue()).isTrue();
         JsonNode last = rpc.result("system.quorum.reveal", "['b','hidden','red','" + nonce(7) + "']");
-        assertThat(last.at("/decision/status").textValue()).isEqualTo("DECIDED");
-        assertThat(last.at("/decision/result").textValue()).isEqualTo("red");
+        assertThat(last.at("/decision/status").stringValue()).isEqualTo("DECIDED");
+        assertThat(last.at("/decision/result").stringValue()).isEqualTo("red");
         assertThat(new OpenRpcSchemas(rpc.result("rpc.discover", "[]")).problems("system.quorum.reveal", last))
                 .isEmpty();
     }
@@ -239,7 +239,7 @@ class DecisionMethodsTest extends LedgerRpcFixture {
                 rpc.error("system.quorum.reveal", "['a','elsewhere','red','" + nonce(7) + "']"),
                 rpc.error("tx.submit", "['" + hex(signed(reveal)) + "']"))) {
             assertThat(error.get("code").intValue()).isEqualTo(-32003);
-            assertThat(error.at("/data/code").textValue()).isEqualTo("NO_SUCH_DECISION");
+            assertThat(error.at("/data/code").stringValue()).isEqualTo("NO_SUCH_DECISION");
         }
         assertThat(rpc.node.submitted()).hasSize(submitted);
     }
@@ -265,7 +265,7 @@ class DecisionMethodsTest extends LedgerRpcFixture {
         };
         for (String[] row : rows) {
             JsonNode error = rpc.error("system.quorum.open", row[0]);
-            assertThat(error.at("/data/parameter").textValue())
+            assertThat(error.at("/data/parameter").stringValue())
                     .as(row[0] + error)
                     .isEqualTo(row[1]);
         }
@@ -283,7 +283,7 @@ class DecisionMethodsTest extends LedgerRpcFixture {
 
         JsonNode foreign = rpc.error("system.quorum.vote", "['theirs', 'lunch', 'soup']");
         assertThat(foreign.get("code").intValue()).isEqualTo(-32006);
-        assertThat(foreign.at("/data/code").textValue()).isEqualTo("NOT_OWNER");
+        assertThat(foreign.at("/data/code").stringValue()).isEqualTo("NOT_OWNER");
     }
 
     /** consistency.md, Reads. */

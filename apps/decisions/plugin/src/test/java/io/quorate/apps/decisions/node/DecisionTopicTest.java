@@ -2,7 +2,6 @@ package io.quorate.apps.decisions.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.node.rpc.FakeNode;
 import io.quorate.node.rpc.RpcHarness;
 import io.quorate.node.rpc.TestSocket;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The topic {@code decisions} of {@code subscribe}. */
 class DecisionTopicTest {
@@ -43,15 +43,15 @@ class DecisionTopicTest {
                     event("quorum.decision.made", "decision", "b", "value", "x", "voteCount", "3", "quorum", "2");
             seal(rpc.node, other, event("epoch.ended"), wanted);
             JsonNode first = all.notification();
-            assertThat(first.at("/event/name").textValue()).isEqualTo("quorum.decision.made");
-            assertThat(first.at("/event/decision").textValue()).isEqualTo("a");
-            assertThat(first.at("/event/value").textValue())
+            assertThat(first.at("/event/name").stringValue()).isEqualTo("quorum.decision.made");
+            assertThat(first.at("/event/decision").stringValue()).isEqualTo("a");
+            assertThat(first.at("/event/value").stringValue())
                     .as("a string that looks like a number")
                     .isEqualTo("7");
             assertThat(first.at("/event/voteCount").intValue()).isEqualTo(2);
             assertThat(first.at("/event/quorum").intValue()).isEqualTo(2);
             assertThat(all.notification().get("index").intValue()).isEqualTo(1);
-            assertThat(one.notification().at("/event/decision").textValue()).isEqualTo("b");
+            assertThat(one.notification().at("/event/decision").stringValue()).isEqualTo("b");
         }
     }
 
@@ -67,11 +67,11 @@ class DecisionTopicTest {
             JsonNode received;
             do {
                 received = socket.notification();
-                names.add(received.at("/event/name").textValue());
+                names.add(received.at("/event/name").stringValue());
             } while (!names.contains("quorum.decision.made"));
             assertThat(names).contains("quorum.vote.cast");
-            assertThat(received.at("/event/decision").textValue()).isEqualTo("lunch");
-            assertThat(received.at("/event/value").textValue()).isEqualTo("soup");
+            assertThat(received.at("/event/decision").stringValue()).isEqualTo("lunch");
+            assertThat(received.at("/event/value").stringValue()).isEqualTo("soup");
             assertThat(received.at("/event/voteCount").intValue()).isEqualTo(1);
             assertThat(received.at("/event/quorum").intValue()).isEqualTo(1);
             assertThat(received.get("height").intValue()).isEqualTo(2);
@@ -84,7 +84,7 @@ class DecisionTopicTest {
                 TestSocket socket = new TestSocket(rpc.server.address())) {
             assertThat(socket.call("subscribe", "['blocks',null,null,'d']")
                             .at("/error/message")
-                            .textValue())
+                            .stringValue())
                     .isEqualTo("parameter \"decision\" is only valid for the topic decisions");
         }
     }

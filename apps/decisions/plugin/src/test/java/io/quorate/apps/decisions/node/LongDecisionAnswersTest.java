@@ -2,9 +2,6 @@ package io.quorate.apps.decisions.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.network.http.HttpLimits;
 import io.quorate.network.http.SocketLimits;
@@ -21,6 +18,9 @@ import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The longest answers about decisions fit into a response, or are replaced by an error that tells the outcome. */
 class LongDecisionAnswersTest {
@@ -97,8 +97,8 @@ class LongDecisionAnswersTest {
                         : result(socket.call("system.quorum.reveal", reveal.toString()));
             }
             assertThat(last.at("/decision/voteCount").intValue()).isEqualTo(MANY);
-            assertThat(last.at("/decision/status").textValue()).isEqualTo("DECIDED");
-            assertThat(last.get("txId").textValue()).hasSize(64);
+            assertThat(last.at("/decision/status").stringValue()).isEqualTo("DECIDED");
+            assertThat(last.get("txId").stringValue()).hasSize(64);
             assertThat(last.toString().length()).isLessThan(2 << 20);
 
             // The following pages have the remaining votes, each once.
@@ -107,7 +107,7 @@ class LongDecisionAnswersTest {
             for (int offset = 0; offset >= 0; pages++) {
                 JsonNode page = result(socket.call("system.get_state", "{'decision':'d','offset':" + offset + "}"))
                         .get("decision");
-                voters.addAll(page.get("votes").findValuesAsText("instanceId"));
+                voters.addAll(page.get("votes").findValuesAsString("instanceId"));
                 assertThat(page.get("commits")).hasSameSizeAs(page.get("votes"));
                 assertThat(page.get("tallyCount").intValue()).isEqualTo(MANY);
                 assertThat(page.get("tally")).isNotEmpty();
@@ -149,9 +149,9 @@ class LongDecisionAnswersTest {
             for (JsonNode line : results) {
                 assertThat(line.get("voted").booleanValue()).as(shortened(line)).isTrue();
                 assertThat(line.get("quorumReached").booleanValue()).isTrue();
-                assertThat(line.get("txId").textValue()).hasSize(64);
+                assertThat(line.get("txId").stringValue()).hasSize(64);
             }
-            assertThat(results.at("/0/finalDecision").textValue()).isEqualTo(value(0));
+            assertThat(results.at("/0/finalDecision").stringValue()).isEqualTo(value(0));
         }
     }
 
@@ -175,7 +175,7 @@ class LongDecisionAnswersTest {
 
             assertThat(answer.at("/error/code").intValue()).isEqualTo(-32005);
             assertThat(answer.at("/error/data/final").booleanValue()).isTrue();
-            assertThat(answer.at("/error/data/txId").textValue())
+            assertThat(answer.at("/error/data/txId").stringValue())
                     .isEqualTo(rpc.node.submitted().get(1).id().toString());
         }
     }

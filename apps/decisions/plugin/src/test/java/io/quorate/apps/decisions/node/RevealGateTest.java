@@ -45,12 +45,11 @@ class RevealGateTest extends HistoryFixture {
         rpc.node.pending = List.of(transaction);
 
         assertUndisclosed(transaction);
-        assertThat(rpc.result("tx.pending", "{}").at("/transactions/0").fieldNames())
-                .toIterable()
+        assertThat(rpc.result("tx.pending", "{}").at("/transactions/0").propertyNames())
                 .containsExactly("id", "member", "sender", "expiryMillis", "modules");
         assertThat(rpc.result("tx.get", "['" + transaction.id() + "']")
                         .get("status")
-                        .asText())
+                        .asString())
                 .isEqualTo("PENDING");
     }
 
@@ -69,7 +68,7 @@ class RevealGateTest extends HistoryFixture {
         early.forEach(this::assertUndisclosed);
         assertThat(early).allMatch(one -> inspect(one).get("withheld").asBoolean());
         assertThat(early)
-                .map(one -> receipt(one).at("/error/data/code").asText())
+                .map(one -> receipt(one).at("/error/data/code").asString())
                 .containsOnly("WITHHELD");
 
         rpc.node.pass(Duration.ofMinutes(11));

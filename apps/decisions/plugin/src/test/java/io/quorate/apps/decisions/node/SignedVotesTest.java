@@ -3,7 +3,6 @@ package io.quorate.apps.decisions.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.rpc.FakeNode;
 import io.quorate.node.rpc.RpcConfig;
@@ -27,6 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Votes signed by the node: their timeout, their rate limit, and the circuit breaker. */
 @Tag("full")
@@ -60,9 +60,9 @@ class SignedVotesTest {
 
             assertThat(error.get("code").intValue()).isEqualTo(-32002);
             Transaction vote = rpc.node.submitted().get(rpc.node.submitted().size() - 1);
-            String id = error.at("/data/txId").textValue();
+            String id = error.at("/data/txId").stringValue();
             assertThat(id).isEqualTo(vote.id().toString());
-            assertThat(rpc.result("tx.wait", "['" + id + "', 1]").get("status").textValue())
+            assertThat(rpc.result("tx.wait", "['" + id + "', 1]").get("status").stringValue())
                     .isEqualTo("PENDING");
 
             rpc.node.seal(
@@ -71,8 +71,8 @@ class SignedVotesTest {
                             vote.id(), 0, "quorum", "DECISION_CLOSED", new byte[] {8, 1})));
 
             JsonNode later = rpc.result("tx.wait", "['" + id + "']");
-            assertThat(later.path("id").textValue()).isEqualTo(id);
-            assertThat(later.at("/receipt/code").textValue()).isEqualTo("DECISION_CLOSED");
+            assertThat(later.path("id").stringValue()).isEqualTo(id);
+            assertThat(later.at("/receipt/code").stringValue()).isEqualTo("DECISION_CLOSED");
         }
     }
 
@@ -90,7 +90,7 @@ class SignedVotesTest {
             JsonNode open = rpc.result("system.quorum.vote", "['a', 'd', 'v']");
 
             assertThat(open.get("voted").booleanValue()).isFalse();
-            assertThat(open.get("reason").textValue()).isNotBlank();
+            assertThat(open.get("reason").stringValue()).isNotBlank();
             assertThat(rpc.node.submitted()).hasSize(submitted);
         }
     }
@@ -103,7 +103,7 @@ class SignedVotesTest {
             for (int i = 0; i < 101; i++) {
                 assertThat(rpc.error("system.quorum.vote", "['a', 'd', 'v']")
                                 .at("/data/code")
-                                .asText())
+                                .asString())
                         .isEqualTo("OVERLOADED");
             }
             rpc.node.lag(Lag.NONE);
@@ -194,7 +194,7 @@ class SignedVotesTest {
             JsonNode open = rpc.result("system.quorum.vote", "['a', 'd', 'v']");
             assertThat(open.get("voted").booleanValue()).isFalse();
             assertThat(open.get("quorumReached").booleanValue()).isFalse();
-            assertThat(open.get("reason").textValue()).isNotBlank();
+            assertThat(open.get("reason").stringValue()).isNotBlank();
             assertThat(rpc.node.submitted()).hasSize(submitted);
             rpc.withLedger();
             rpc.pass(Duration.ofSeconds(30));
@@ -217,7 +217,7 @@ class SignedVotesTest {
             for (int i = 0; i < 10; i++) {
                 assertThat(rpc.error("system.quorum.vote", "['a', 'd', 'v']")
                                 .at("/data/code")
-                                .textValue())
+                                .stringValue())
                         .isEqualTo("ALREADY_VOTED");
             }
         }
@@ -339,10 +339,10 @@ class SignedVotesTest {
         FakeNode node = new FakeNode();
         String key;
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults(), node).withLedger()) {
-            key = rpc.result("system.register", "['a']").get("publicKey").textValue();
+            key = rpc.result("system.register", "['a']").get("publicKey").stringValue();
         }
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults(), node)) {
-            assertThat(rpc.result("system.register", "['a']").get("publicKey").textValue())
+            assertThat(rpc.result("system.register", "['a']").get("publicKey").stringValue())
                     .isEqualTo(key);
             assertThat(rpc.result("system.quorum.vote", "['a', 'd', 'v']")
                             .get("voted")
@@ -400,21 +400,21 @@ class SignedVotesTest {
                     .collect(Collectors.joining(",", "[[", "]]"));
             for (int i = 0; i < 5; i++) {
                 JsonNode lines = rpc.result("system.batch.process", six).get("results");
-                assertThat(lines.findValuesAsText("txId"))
+                assertThat(lines.findValuesAsString("txId"))
                         .as("all votes of batch %d were sent", i)
                         .hasSize(6);
             }
             int submitted = rpc.node.submitted().size();
             assertThat(rpc.result("system.batch.process", six)
                             .at("/results/0/reason")
-                            .textValue())
+                            .stringValue())
                     .isNotBlank();
             assertThat(rpc.node.submitted()).as("the circuit is open").hasSize(submitted);
 
             rpc.withLedger();
             rpc.pass(Duration.ofSeconds(60));
             JsonNode probe = rpc.result("system.batch.process", six).get("results");
-            assertThat(probe.findValuesAsText("voted"))
+            assertThat(probe.findValuesAsString("voted"))
                     .as("the probe is the whole batch")
                     .containsOnly("true");
         }
@@ -436,7 +436,7 @@ class SignedVotesTest {
                                         .replace("N", "" + i))
                         .get("results");
                 assertThat(lines.at("/0/voted").booleanValue()).isTrue();
-                assertThat(lines.at("/1/error/data/code").textValue()).isEqualTo("MEMPOOL_FULL");
+                assertThat(lines.at("/1/error/data/code").stringValue()).isEqualTo("MEMPOOL_FULL");
             }
         }
     }

@@ -3,7 +3,6 @@ package io.quorate.apps.decisions.node;
 import static io.quorate.protocol.limits.ResourceScope.Level.OPERATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.node.rpc.FakeNode;
 import io.quorate.node.rpc.TokenFixture;
 import io.quorate.protocol.types.Rejection;
@@ -11,6 +10,7 @@ import io.quorate.protocol.types.RejectionCode;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** rpc-access.md, Scopes: the scope {@code vote}. */
 @Tag("full")
@@ -33,7 +33,7 @@ class VoteScopeTest extends TokenFixture {
                 call("ci", "system.quorum.reveal", "['security','release','approve','" + zeros + "']"),
                 call("ci", "system.batch.process", "[[" + own + "," + foreign + "]]"))) {
             assertThat(refused.at("/error/code").intValue()).as("%s", refused).isEqualTo(DENIED);
-            assertThat(refused.at("/error/data/scope").textValue()).isEqualTo("vote:alice/security");
+            assertThat(refused.at("/error/data/scope").stringValue()).isEqualTo("vote:alice/security");
         }
         assertThat(call("ci", "system.batch.process", "[[" + own + ",['security','release','approve']]]")
                         .has("error"))
@@ -54,7 +54,7 @@ class VoteScopeTest extends TokenFixture {
         for (int i = 0; i < 5; i++) {
             assertThat(call("writer", "kv.put", "['k', 'v']")
                             .at("/error/data/code")
-                            .asText())
+                            .asString())
                     .isEqualTo("MEMPOOL_FULL");
         }
         rpc.node.behave(ledger);

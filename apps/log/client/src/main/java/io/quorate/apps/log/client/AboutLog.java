@@ -1,6 +1,5 @@
 package io.quorate.apps.log.client;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.receipt.ProvingReader;
 import io.quorate.chain.module.Encoding;
@@ -12,6 +11,7 @@ import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.Receipt;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Asks for the receipt of a log's entries from an index on. {@link LogRange#of} reads it. The receipt may have fewer

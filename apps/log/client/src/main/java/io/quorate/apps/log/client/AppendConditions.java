@@ -1,7 +1,7 @@
 package io.quorate.apps.log.client;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a writer demands of the log. If that does not hold, nothing is appended.

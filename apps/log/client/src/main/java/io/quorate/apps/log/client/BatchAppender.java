@@ -1,7 +1,5 @@
 package io.quorate.apps.log.client;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.log.client.LogAnswers.Appended;
 import io.quorate.apps.log.client.LogAnswers.AppendedBatch;
@@ -16,6 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Appends to one log by {@code log.appendBatch}, one call after another, which keeps the order. The calls grow for as long as they are

@@ -1,6 +1,5 @@
 package io.quorate.apps.log.client;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.AsOf;
 import io.quorate.api.text.Quoted;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Appends to logs and reads them, with the errors and thread-safety of {@link QuorateClient}. The node signs the

@@ -1,6 +1,5 @@
 package io.quorate.apps.log.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Message;
 import io.quorate.api.application.ApplicationLibrary;
 import io.quorate.api.application.EntryKinds;
@@ -16,6 +15,7 @@ import io.quorate.modules.proto.LogProto;
 import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** Makes logs known to a node, command or client. */
 public final class LogLibrary implements ApplicationLibrary {
@@ -51,7 +51,7 @@ public final class LogLibrary implements ApplicationLibrary {
     @Override
     public boolean isOncePerMember(String method, JsonNode parameters) {
         return method.equals("log.appendBatch")
-                || (method.equals("log.append") && parameters.path("id").isTextual());
+                || (method.equals("log.append") && parameters.path("id").isString());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.quorate.apps.log.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.LogAnswers.ListedLog;
@@ -24,6 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate log}. */
 @Command(

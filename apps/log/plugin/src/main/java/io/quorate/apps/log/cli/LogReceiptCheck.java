@@ -1,6 +1,5 @@
 package io.quorate.apps.log.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.log.client.ExportFile;
 import io.quorate.apps.log.client.LogEntry;
@@ -25,6 +24,7 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Checks and shows the entries of a range or of an export in {@code quorate verify}. */
 @Command(

@@ -1,7 +1,5 @@
 package io.quorate.apps.log.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.log.client.LogAnswers.ListedLog;
 import io.quorate.apps.log.client.LogAnswers.Shared;
@@ -13,6 +11,8 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.errors.OperatorException;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What {@code quorate log share} changes in the terms of an own log. A component that is empty stays as it is. */
 record OwnLogChange(

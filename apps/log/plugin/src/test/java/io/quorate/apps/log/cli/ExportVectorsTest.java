@@ -3,7 +3,6 @@ package io.quorate.apps.log.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.cli.CommandResult;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /** {@code quorate verify} on the published vectors of log.md, Export. */
 class ExportVectorsTest {
@@ -24,7 +24,7 @@ class ExportVectorsTest {
     static Stream<Named<JsonNode>> vectors() throws IOException {
         return Json.read(Files.readAllBytes(VECTORS.resolve("exports.json")))
                 .valueStream()
-                .map(vector -> Named.of(vector.get("name").asText(), vector));
+                .map(vector -> Named.of(vector.get("name").asString(), vector));
     }
 
     @ParameterizedTest
@@ -32,14 +32,14 @@ class ExportVectorsTest {
     void theVerdictIsThePublishedOne(JsonNode vector, @TempDir Path directory) throws IOException {
         Path file = Files.write(
                 directory.resolve("export"),
-                HexFormat.of().parseHex(vector.get("exportHex").asText()));
-        Path genesis = VECTORS.resolve("genesis/" + vector.get("genesis").asText() + ".json");
+                HexFormat.of().parseHex(vector.get("exportHex").asString()));
+        Path genesis = VECTORS.resolve("genesis/" + vector.get("genesis").asString() + ".json");
 
         CommandResult result = CommandResult.of(
                 "verify",
                 file.toString(),
                 "--chain=" + genesis,
-                "--log=" + vector.get("log").asText(),
+                "--log=" + vector.get("log").asString(),
                 "--json");
 
         assertThat(result.status()).as("%s", result).isEqualTo(vector.has("check") ? 1 : 0);
@@ -49,13 +49,13 @@ class ExportVectorsTest {
                     .map(line -> Json.read(line.getBytes(UTF_8)))
                     .toList();
             JsonNode verdict = lines.get(lines.size() - 1);
-            assertThat(verdict.get("log").asText() + " " + verdict.get("first") + " " + verdict.get("last"))
-                    .isEqualTo(vector.get("range").asText());
+            assertThat(verdict.get("log").asString() + " " + verdict.get("first") + " " + verdict.get("last"))
+                    .isEqualTo(vector.get("range").asString());
             assertThat(lines.subList(0, lines.size() - 1))
-                    .map(entry -> entry.get("index") + ":" + entry.get("hash").asText())
+                    .map(entry -> entry.get("index") + ":" + entry.get("hash").asString())
                     .isEqualTo(vector.get("entries")
                             .valueStream()
-                            .map(JsonNode::asText)
+                            .map(JsonNode::asString)
                             .toList());
         }
     }

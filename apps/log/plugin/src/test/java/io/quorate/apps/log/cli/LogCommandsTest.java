@@ -3,8 +3,6 @@ package io.quorate.apps.log.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.api.json.Json;
@@ -56,6 +54,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate log}, against the node of a development chain whose only member is alice. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -273,8 +273,8 @@ class LogCommandsTest {
 
         assertThat(advice.find()).isTrue();
         JsonNode repeated = entry(append + " --json " + advice.group(1));
-        assertThat(repeated.get("outcome").asText()).isEqualTo("repeated");
-        assertThat(repeated.get("txId").asText()).matches("0{64}");
+        assertThat(repeated.get("outcome").asString()).isEqualTo("repeated");
+        assertThat(repeated.get("txId").asString()).matches("0{64}");
         assertThat(run(0, "log read " + log)).isEqualTo("x\n");
     }
 
@@ -398,7 +398,7 @@ class LogCommandsTest {
         HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         proxy.createContext("/", exchange -> {
             byte[] request = exchange.getRequestBody().readAllBytes();
-            byte[] answer = between.answer(Json.read(request).get("method").asText(), () -> {
+            byte[] answer = between.answer(Json.read(request).get("method").asString(), () -> {
                 URLConnection node =
                         URI.create(cluster.node("alice").rpcUrl()).toURL().openConnection();
                 node.setDoOutput(true);
@@ -444,12 +444,12 @@ class LogCommandsTest {
     void aRejectedAppendIsNoSuccessForAnyCommand() {
         String call = "call log {\"append\":{\"log\":\"alice/called\",\"id\":\"a\",\"data\":\"%s\"}} --json";
         run(0, call.formatted("01"));
-        run(0, "tx " + entry(call.formatted("01")).path("txId").asText());
+        run(0, "tx " + entry(call.formatted("01")).path("txId").asString());
 
         CommandResult rejected = CommandResult.of(words(call.formatted("02")));
 
         assertThat(rejected.status()).isEqualTo(3);
-        String id = Json.read(rejected.out().getBytes(UTF_8)).path("txId").asText();
+        String id = Json.read(rejected.out().getBytes(UTF_8)).path("txId").asString();
         run(6, "tx " + id);
         run(0, "receipt --out DIR/rejected --tx " + id);
         run(3, "verify DIR/rejected CHAIN");
@@ -466,7 +466,7 @@ class LogCommandsTest {
         pipe("log append " + log + " --lines", "a\nb\n".getBytes(UTF_8), false);
         String[] position = entry("log read " + log + " --json --limit 1" + verified)
                 .get("position")
-                .asText()
+                .asString()
                 .split(":", -1);
         String other = "ab".repeat(32);
 

@@ -3,7 +3,6 @@ package io.quorate.apps.log.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.json.Json;
 import io.quorate.apps.log.client.LogAnswers.LogDetails;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** {@code quorate log share} on an own log, whose terms it reads and then replaces. */
 class OwnLogChangeTest {
@@ -30,7 +30,7 @@ class OwnLogChangeTest {
         server.createContext("/", exchange -> {
             String method = Json.read(exchange.getRequestBody().readAllBytes())
                     .path("method")
-                    .asText();
+                    .asString();
             JsonNode result = method.equals("log.share")
                     ? PartialAnswers.complete(
                             Json.object().put("log", "alice/orders").put("revision", revision), Shared.class)

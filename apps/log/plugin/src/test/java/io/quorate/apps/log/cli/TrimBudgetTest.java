@@ -3,7 +3,6 @@ package io.quorate.apps.log.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.genesis.DevelopmentChains;
 import io.quorate.api.json.Json;
 import io.quorate.cli.CommandResult;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate log trim} on a chain with a small storage budget. */
 @Tag("full")

@@ -3,7 +3,6 @@ package io.quorate.apps.log.node;
 import static io.quorate.protocol.limits.ResourceScope.Level.OPERATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
@@ -31,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** {@code log.attest}, {@code log.agreement} and their findings at alice's node. Two of three members are a quorum. */
 class AttestationMethodsTest extends TokenFixture {
@@ -64,7 +64,7 @@ class AttestationMethodsTest extends TokenFixture {
     private String attest(String token, String log, String digest) {
         JsonNode answer = call(token, "log.attest", "['" + log + "',1,'" + digest + "']");
         return answer.at(answer.has("result") ? "/result/outcome" : "/error/message")
-                .asText();
+                .asString();
     }
 
     private void attestAs(DevelopmentKeys member, String digest) {
@@ -101,7 +101,8 @@ class AttestationMethodsTest extends TokenFixture {
 
         assertThat(attest("copy", "@m2", ONE)).contains("requires the scope attest:@m2");
         assertThat(attest("copy", "@m", ONE)).isEqualTo("pending");
-        assertThat(create("odd", "['attest:m']").at("/error/message").asText()).contains("attest:@NAME");
+        assertThat(create("odd", "['attest:m']").at("/error/message").asString())
+                .contains("attest:@NAME");
     }
 
     @Test
@@ -148,7 +149,7 @@ class AttestationMethodsTest extends TokenFixture {
 
         assertThat(findings()).containsExactly("the program of charlie has diverged from the agreed state of @m");
         JsonNode agreement = call(OPERATOR, "log.agreement", "['@m']").get("result");
-        assertThat(agreement.at("/agreed/digest").asText()).isEqualTo(ONE);
+        assertThat(agreement.at("/agreed/digest").asString()).isEqualTo(ONE);
         assertThat(agreement.has("due")).isFalse();
         assertThat(agreement.at("/members/2/divergedAt").asLong()).isOne();
     }

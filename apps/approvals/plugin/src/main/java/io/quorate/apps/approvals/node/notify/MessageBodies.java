@@ -1,6 +1,5 @@
 package io.quorate.apps.approvals.node.notify;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.approvals.client.AttemptSummary;
 import io.quorate.apps.approvals.node.notify.StateReading.SeenProposal;
@@ -13,6 +12,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One notification in both formats (notifications.md, Formats).

@@ -1,9 +1,6 @@
 package io.quorate.apps.approvals.node.notify;
 
-import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.quorate.crypto.file.FilePresence;
 import io.quorate.crypto.keystore.PrivateFile;
 import java.io.IOException;
@@ -11,6 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The file in the base path with what has been announced and what is still to be delivered. One atomic write changes
@@ -21,7 +22,7 @@ final class NotificationFile {
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-            .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
+            .changeDefaultNullHandling(nulls -> nulls.withContentNulls(Nulls.FAIL))
             .build();
 
     /**
@@ -48,11 +49,12 @@ final class NotificationFile {
         if (!FilePresence.exists(path())) {
             return Content.EMPTY;
         }
-        Content content = MAPPER.readValue(Files.readAllBytes(path()), Content.class);
-        if (content == null) {
-            throw new IOException("it holds no JSON object");
+        try {
+            return Optional.ofNullable(MAPPER.readValue(Files.readAllBytes(path()), Content.class))
+                    .orElseThrow(() -> new IOException("it holds no JSON object"));
+        } catch (JacksonException e) {
+            throw new IOException(e);
         }
-        return content;
     }
 
     void write(Content content) throws IOException {

@@ -1,13 +1,9 @@
 package io.quorate.apps.approvals.node.notify;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.quorate.crypto.keystore.PrivateFile;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.node.errors.Problems;
-import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -21,6 +17,9 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.toml.TomlMapper;
 
 /**
  * Reads the receivers from the operator's private file (notifications.md, Setting up). No error quotes the file or has
@@ -58,9 +57,9 @@ public final class WebhooksFile {
         String where = "";
         try {
             return new TomlMapper().readTree(content);
-        } catch (IOException e) {
-            if (e instanceof JacksonException syntax && syntax.getLocation() != null) {
-                where = " near line " + syntax.getLocation().getLineNr();
+        } catch (JacksonException e) {
+            if (e.getLocation() != null) {
+                where = " near line " + e.getLocation().getLineNr();
             }
         }
         throw new IllegalArgumentException("it is not valid TOML" + where + ": check the quotes and the section names");
@@ -89,12 +88,12 @@ public final class WebhooksFile {
         if (!section.properties().stream().allMatch(property -> KEYS.contains(property.getKey()))) {
             problems.accept("use only the keys format, url and secret");
         }
-        Optional<URI> url = url(section.path("url").asText());
+        Optional<URI> url = url(section.path("url").asString(""));
         if (url.isEmpty()) {
             problems.accept("set url to an https:// or http:// URL without a user name or password");
         }
-        Optional<SecretKey> key = key(section.path("secret").asText());
-        switch (section.path("format").asText()) {
+        Optional<SecretKey> key = key(section.path("secret").asString(""));
+        switch (section.path("format").asString("")) {
             case "slack" -> {
                 if (section.has("secret")) {
                     problems.accept("the format \"slack\" is not signed: remove the secret");

@@ -3,7 +3,6 @@ package io.quorate.apps.approvals.node.notify;
 import static io.quorate.apps.approvals.node.notify.SeenSamples.minute;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.approvals.client.AttemptSummary;
 import io.quorate.apps.approvals.node.notify.Notification.Occasion;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** notifications.md, Formats. */
 class MessageBodiesTest {
@@ -32,19 +32,19 @@ class MessageBodiesTest {
     }
 
     private static String text(Notification notification) {
-        return body(notification, Receiver.Format.SLACK).get("text").textValue();
+        return body(notification, Receiver.Format.SLACK).get("text").stringValue();
     }
 
     @Test
     void anEventNamesTheRequestWhoIsMissingAndTheLink() {
         JsonNode event = body(WAITS_AGAIN, Receiver.Format.STANDARD);
-        assertThat(event.get("type").textValue()).isEqualTo("request.waiting");
-        assertThat(event.get("timestamp").textValue()).isEqualTo("1970-01-01T00:01:00Z");
-        assertThat(event.at("/data/name").textValue()).isEqualTo("app/v1.2 rc");
+        assertThat(event.get("type").stringValue()).isEqualTo("request.waiting");
+        assertThat(event.get("timestamp").stringValue()).isEqualTo("1970-01-01T00:01:00Z");
+        assertThat(event.at("/data/name").stringValue()).isEqualTo("app/v1.2 rc");
         assertThat(event.at("/data/missing")).hasToString("[\"ann\",\"ben\"]");
         assertThat(event.at("/data/awaited")).hasToString("[\"ann\"]");
-        assertThat(event.at("/data/previousStatus").textValue()).isEqualTo("APPROVED");
-        assertThat(event.at("/data/url").textValue()).isEqualTo(LINK);
+        assertThat(event.at("/data/previousStatus").stringValue()).isEqualTo("APPROVED");
+        assertThat(event.at("/data/url").stringValue()).isEqualTo(LINK);
     }
 
     @Test

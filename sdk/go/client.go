@@ -170,15 +170,13 @@ func otherChain(subject string, chain, expected Hash) error {
 		ErrHistoryChanged, subject, chain, expected)
 }
 
-// probe makes a short read, so that nothing is written at a node that is silent, stale, too old or on another chain.
+// probe makes a short read, so that nothing is written at a node that is silent, stale or on another chain.
 func (c *Client) probe(ctx context.Context, n *node) error {
 	var answer struct{ AsOf struct{ ChainID Hash } }
 	if err := n.call(ctx, "chain.upgrade", params{}, &answer); err != nil {
 		return c.explain(ctx, n, err)
 	}
-	if chain := answer.AsOf.ChainID; chain == (Hash{}) {
-		return errors.New("the node is too old for this client: upgrade it to release 0.6.0 or later")
-	} else if chain != c.verifier.genesis.chain {
+	if chain := answer.AsOf.ChainID; chain != c.verifier.genesis.chain {
 		return otherChain("the node", chain, n.chain)
 	}
 	return nil

@@ -102,15 +102,6 @@ func TestARepetitionReturnsTheEarlierEntryWhateverItsCondition(t *testing.T) {
 	}
 }
 
-var tooOld = on("chain.upgrade", always(params{"asOf": params{"height": 1, "stale": false}}))
-
-func TestANodeThatIsTooOldIsRefused(t *testing.T) {
-	node := newChain().node("alice", tooOld)
-	err := errorOf(connect(t, Config{}, node).Put(t.Context(), "alice/key", nil))
-	equal(t, err != nil && strings.Contains(err.Error(), "upgrade it"), true)
-	equal(t, node.writes.Load(), 0)
-}
-
 func TestAWriteGoesToAnotherNodeIfNothingWasSent(t *testing.T) {
 	t.Parallel()
 	restarted := newChain()
@@ -119,7 +110,6 @@ func TestAWriteGoesToAnotherNodeIfNothingWasSent(t *testing.T) {
 	for name, first := range map[string]*fakeNode{
 		"is silent":         newChain().node("alice", always(silent)),
 		"is stale":          newChain().node("alice", on("chain.upgrade", always(rpcError(codeStale, "")))),
-		"is too old":        newChain().node("alice", tooOld),
 		"has another chain": restarted.node("alice", nil),
 		"refuses": newChain().node("alice", func(n *fakeNode, r request) reply {
 			if r.Method == "log.append" || r.Method == "kv.put" {

@@ -46,9 +46,7 @@ def other_chain(actual: str, expected: str) -> ChainChangedError:
 
 
 def require_chain(response: object, chain_id: str) -> None:
-    """Refuses a node that names another chain, or is too old to name its own."""
-    if find(response, "result", "asOf", "stale") is not None and find(response, "result", "asOf", "chainId") is None:
-        raise ProtocolError("the node is too old for this client: upgrade it to release 0.6.0 or later")
+    """Refuses a node that names another chain."""
     for path in (("result", "asOf"), ("error", "data", "asOf"), ("error", "data")):
         named = find(response, *path, "chainId")
         if isinstance(named, str) and re.fullmatch("[0-9a-f]{64}", named) and named != chain_id:

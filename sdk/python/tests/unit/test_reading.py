@@ -129,14 +129,6 @@ def test_a_reader_gets_the_oldest_entries_although_each_index_that_it_learns_has
     assert next(log.follow(last=last)).index == chain.oldest < 50
 
 
-def test_a_node_that_is_too_old_is_passed_over_and_else_refused(serve: Serve, connect: Clients) -> None:
-    old = serve(lambda *_: {"result": {"asOf": {"height": 1, "stale": False}}})
-    assert data(connect(old, serve(Chain("a").node())).log(LOG).read().entries) == "a"
-    assert connect(old, serve(Chain().node())).log(LOG).append("a").index == 1
-    with pytest.raises(quorate.ProtocolError, match="upgrade it"):
-        connect(old).log(LOG).read()
-
-
 def test_a_node_cannot_hide_the_oldest_entry(serve: Serve, connect: Clients) -> None:
     honest = Chain(*"ab").node()
     with pytest.raises(quorate.VerificationError, match="lacks the oldest entry"):

@@ -7,7 +7,7 @@ import { openWebSocket } from "./connection.js";
 import { Diagnosis } from "./diagnosis.js";
 import { TransportError } from "./errors.js";
 import type { Endpoint } from "./nodes.js";
-import { newRequestId, readAnswer, requireSupported, urlOf, writeRequest } from "./transport.js";
+import { newRequestId, readAnswer, urlOf, writeRequest } from "./transport.js";
 
 export type Message =
   | { kind: "accepted"; chainId: string }
@@ -30,7 +30,7 @@ const MAX_BUFFERED_LENGTH = 8 * 2 ** 20;
 /** A node reports progress at least this often. */
 const PROGRESS_INTERVAL_MILLIS = 5000;
 
-const envelope = openObject({ method: optional(text), result: optional(openObject({ chainId: optional(hex32) })) });
+const envelope = openObject({ method: optional(text), result: optional(openObject({ chainId: hex32 })) });
 const event = openObject({ params: openObject({ height: uint63, index: uint31, event: anyObject }) });
 const progress = openObject({ params: openObject({ nextHeight: uint63, height: uint63, stale: boolean }) });
 
@@ -39,7 +39,7 @@ const incoming: Shape<Message | undefined> = (json, path) => {
   const { method, result } = envelope(json, path);
   if (method === "subscription") return { kind: "event", ...event(json, path).params };
   if (method === "progress") return { kind: "progress", ...progress(json, path).params };
-  return result && { kind: "accepted", chainId: requireSupported(result.chainId) };
+  return result && { kind: "accepted", chainId: result.chainId };
 };
 
 /**

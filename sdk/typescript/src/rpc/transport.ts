@@ -45,20 +45,12 @@ export function readAnswer<T>(endpoint: Endpoint, content: Content, requestId: s
     throw new TransportError("malformed", "this answers another request: check any proxy in front of the node");
   }
   if (error) throw new RpcError(error.code, error.message, error.data);
-  const asOf = (json.result as JsonObject | null | undefined)?.asOf as JsonObject | null | undefined;
-  if (asOf?.stale !== undefined) requireSupported(asOf.chainId);
   try {
     return shape(json, "answer");
   } catch (cause) {
     if (cause instanceof RequestError) throw cause;
     throw new TransportError("malformed", `${messageOf(cause)}: check that the URL is a node's RPC port`, { cause });
   }
-}
-
-/** A node that is too old to name its chain fails like one whose answer is malformed, so the next one is asked. */
-export function requireSupported<T>(chainId: T | undefined): T {
-  if (chainId !== undefined) return chainId;
-  throw new TransportError("malformed", "the node is too old for this client: upgrade it to release 0.6.0 or later");
 }
 
 export async function post(endpoint: Endpoint, body: string, signal?: AbortSignal): Promise<Uint8Array> {

@@ -47,12 +47,6 @@ test("a read continues each form of a position, and checks the parts that it has
   assert.deepEqual(await readAfter(t, "9", holding({ newest: 3 })), []);
 });
 
-test("a node that is too old is passed over, and else refused", async (t) => {
-  const old: Answer = () => ({ result: { asOf: { height: 1, stale: false } } });
-  assert.deepEqual(await readAfter(t, at(2), old, holding({ newest: 3 })), [at(3)]);
-  await assert.rejects(readAfter(t, at(2), old), /upgrade it/);
-});
-
 for (const [name, answer] of [
   ["other entries before the next one", holding({ newest: 3, history: "other" })],
   ["other entries up to the end of the log", holding({ newest: 2, history: "other" })],

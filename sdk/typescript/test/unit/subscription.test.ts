@@ -118,13 +118,6 @@ test("a subscription resumes on its chain and stops at another chain", async (t)
   await assert.rejects(events.next(), HistoryChangedError);
 });
 
-test("a subscription passes over a node that is too old, and else refuses it", async (t) => {
-  const old = await serveEvents(t, (socket) => socket.send('{"result":{"subscription":1}}'));
-  const client = new Client([old.url, (await serveEvents(t, replay)).url]);
-  assert.deepEqual(await take(1, client.subscribe(BLOCKS, { fromHeight: 1n })), ["1.0"]);
-  await assert.rejects(old.client.subscribe(BLOCKS, { fromHeight: 1n }).next(), /upgrade it/);
-});
-
 test("a subscription reports the node's refusal", async (t) => {
   const { client } = await serveEvents(t, (socket) => socket.send('{"error":{"code":-32010,"message":"no"}}'));
   await assert.rejects(client.subscribe(BLOCKS, { fromHeight: 1n }).next(), { code: RpcCode.TOO_MANY_SUBSCRIPTIONS });

@@ -534,7 +534,6 @@ final class FailoverCall {
             throw new IOException("it answers another request: check any proxy in front of the node");
         }
         session.answered();
-        requireSupported(answer);
         JsonNode error = answer.path("error");
         boolean isMismatch = error.path("code").asInt(0) == RpcErrorException.CHAIN_MISMATCH;
         for (JsonPointer pointer : CHAIN_ID_POINTERS) {
@@ -561,14 +560,6 @@ final class FailoverCall {
             throw new IOException("the response does not answer the calls of the batch in their order");
         }
         return results;
-    }
-
-    /** A node that is too old fails like one whose answer is malformed, so the call can go on to the next. */
-    private static void requireSupported(JsonNode answer) throws IOException {
-        JsonNode asOf = answer.path("result").path("asOf");
-        if (asOf.has("stale") && !asOf.has("chainId")) {
-            throw new IOException("the node is too old for this client: upgrade it to release 0.6.0 or later");
-        }
     }
 
     /** Records the height of a snapshot that was read, of a write, or of the writes of a batch. */

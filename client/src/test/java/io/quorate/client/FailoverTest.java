@@ -207,18 +207,6 @@ class FailoverTest {
         assertThatThrownBy(() -> call(client, "kv.watch")).isInstanceOf(HistoryChangedException.class);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"kv.get", "kv.put"})
-    void aNodeThatIsTooOldIsPassedOverAndElseRefused(String method) throws Exception {
-        String old = serve(call -> "'result':{'asOf':{'height':9,'timeMillis':5,'stale':false}}");
-
-        assertThat(call(QuorateClient.at(old, node(VALUE).url()), method).has("key"))
-                .isTrue();
-        assertThatThrownBy(() -> call(QuorateClient.at(DOWN, old), method))
-                .isInstanceOf(IOException.class)
-                .hasMessageContaining("upgrade it");
-    }
-
     @Test
     void aNodeThatLagsIsNotAwaitedIfAnotherAnswers() throws Exception {
         Scripted lagging = node(LAGS);

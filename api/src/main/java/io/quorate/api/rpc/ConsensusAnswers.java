@@ -86,12 +86,11 @@ public final class ConsensusAnswers {
             @Doc("the views that participation describes, oldest first, if requested")
             Optional<List<ViewRange>> views,
 
-            @Doc("what is decided, but waits for the end of an epoch, earliest first; omitted by nodes before 0.7.0")
-            Optional<List<PendingChange>> pending,
+            @Doc("what is decided, but waits for the end of an epoch, earliest first")
+            List<PendingChange> pending,
 
-            @Doc("the faults that the set tolerates while all but its jailed validators run;"
-                    + " omitted by nodes before 0.7.0")
-            Optional<ToleratedFaults> tolerated) {}
+            @Doc("the faults that the set tolerates while all but its jailed validators run")
+            ToleratedFaults tolerated) {}
 
     public record PendingChange(
             @Doc("the first epoch with the change, given the current queue; omitted if that is not in sight")

@@ -56,8 +56,8 @@ public final class GovernanceAnswers {
 
             @Doc(AsOf.DOC) AsOf asOf,
 
-            @Doc("the content in words: each numbered action, followed by its details; omitted by nodes before 0.7.0")
-            Optional<List<String>> lines) {}
+            @Doc("the content in words: each numbered action, followed by its details")
+            List<String> lines) {}
 
     public record ProposalCheck(
             @Doc("the reasons not to approve it") Objections objections,

@@ -169,9 +169,7 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
         for (ValidatorProcess validator : validators) {
             sets.add(new DemoNode(validator, terminal).validators());
         }
-        return Collections.max(sets, Comparator.comparing(Validators::epoch))
-                .tolerated()
-                .orElseThrow();
+        return Collections.max(sets, Comparator.comparing(Validators::epoch)).tolerated();
     }
 
     /**

@@ -15,7 +15,7 @@ public final class PendingText {
 
     /** One line for each change, which says when it takes effect. */
     public static List<String> lines(Validators set, Instant now) {
-        return set.pending().orElse(List.of()).stream()
+        return set.pending().stream()
                 .map(change -> "from "
                         + change.epoch().map(epoch -> epoch(epoch, set, now)).orElse("a later epoch") + ": "
                         + change.text())

@@ -161,6 +161,6 @@ class SignedWordsTest {
                         id, ProposalLine.OPEN, 0, List.of("harmless"), List.of(), Optional.empty(), Optional.empty()),
                 Bytes.of(Encoding.encode(content)),
                 new AsOf(Height.ZERO, new BlockTime(0), false, new ChainId(id)),
-                Optional.empty());
+                List.of());
     }
 }

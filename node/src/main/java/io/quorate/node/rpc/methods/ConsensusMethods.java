@@ -161,11 +161,11 @@ final class ConsensusMethods {
                                 new OtherAccount(key(account), named(Stake.of(Optional.of(account), changes), members)))
                         .toList(),
                 history.map(known -> ranges(known.rounds())),
-                Optional.of(PendingChanges.of(
+                PendingChanges.of(
                         node.chain().configuration(state),
                         forecast,
-                        node.chain().schemas())),
-                Optional.of(new ToleratedFaults(tolerance.crashes(), tolerance.byzantine())));
+                        node.chain().schemas()),
+                new ToleratedFaults(tolerance.crashes(), tolerance.byzantine()));
     }
 
     private static List<ViewRange> ranges(List<Round> rounds) {

@@ -87,7 +87,7 @@ record GovernanceMethods(NodeService node, StateReads reads) {
                     reader(state, asOf).line(id, found),
                     Bytes.of(Encoding.encode(content)),
                     asOf,
-                    Optional.of(ProposalText.lines(content)));
+                    ProposalText.lines(content));
         });
     }
 

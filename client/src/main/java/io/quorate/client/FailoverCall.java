@@ -2,48 +2,20 @@ package io.quorate.client;
 
 import io.quorate.api.application.ApplicationLibrary;
 import io.quorate.api.application.Applications;
-import io.quorate.api.json.UntrustedJson;
+import io.quorate.api.json.Json;
 import io.quorate.api.rpc.MethodKind;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.http.HttpConnectTimeoutException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonPointer;
-import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * One call, with failover between nodes under a single deadline (consistency.md, Clients). Used once. Its steps
- * run one after another on an executor, and none of them waits for a node.
- */
+/** One call, which tries the nodes in turn under a single deadline (consistency.md, Clients). Used once. */
 final class FailoverCall {
-    /** Bounds the memory of a parsed response, since each token takes about 50 bytes or more. */
-    private static final int MAX_TOKENS = 1 << 20;
-
-    private static final JsonMapper MAPPER = JsonMapper.builder(UntrustedJson.factory(StreamReadConstraints.builder()
-                    .maxNestingDepth(64)
-                    .maxTokenCount(MAX_TOKENS)
-                    .maxStringLength(RpcConnection.MAX_RESPONSE_BYTES)
-                    .build()))
-            .build();
-
     /** A read that a stale node refuses. Every node has it, whatever its applications, and its answer is short. */
     private static final String PROBE = "chain.upgrade";
 
@@ -54,25 +26,13 @@ final class FailoverCall {
     /** The statuses without a receipt that another node may improve on, the least informative first. */
     private static final List<String> INCOMPLETE = List.of("UNKNOWN", "PENDING", "EXECUTED");
 
-    /** Where the answer to a read names its chain. */
-    private static final List<JsonPointer> CHAIN_ID_POINTERS = Stream.of(
-                    "/result/asOf/chainId", "/error/data/asOf/chainId", "/error/data/chainId")
-            .map(JsonPointer::compile)
-            .toList();
-
-    private static final Pattern CHAIN_ID = Pattern.compile("[0-9a-f]{64}");
-
-    /** A proxy that parses JSON may round numbers above 2^53. */
-    private static final long MAX_ID = 1L << 52;
-
-    /** The pause before nodes that lag are asked again. */
-    private static final long LAG_PAUSE_MILLIS = 250;
-
     private final Session session;
     private final Consistency consistency;
     private final String method;
     private final MethodKind kind;
     private final ObjectNode parameters;
+    private final long deadline;
+    private final RetryPolicy retries;
 
     /** Whether the chain executes this write at most once for each member, and there is another node to repeat it at. */
     private final boolean isOncePerMember;
@@ -85,24 +45,14 @@ final class FailoverCall {
 
     private boolean lean;
 
-    private final long deadline;
-
-    /** Nodes that lag are awaited for half of the timeout, so that the last attempt has time to get its answer. */
-    private final long lagDeadline;
-
     private final boolean waits;
+
     /** Time spent on a failed node is not deducted, so that the next one can still finalize the transaction. */
     private Duration waitLeft;
 
-    private final Executor executor;
-    private final CompletableFuture<JsonNode> outcome = new CompletableFuture<>();
+    /** Whether the latest attempt has got as far as sending the call itself. */
+    private boolean sent;
 
-    private final List<Exception> failures = new ArrayList<>();
-
-    /** The nodes whose latest answer was that they lag, with those answers. */
-    private final List<Lagging> lagging = new ArrayList<>();
-    /** The failure after which a write may have taken effect. */
-    private Optional<Exception> ambiguous = Optional.empty();
     /** The most informative incomplete status so far. */
     private Optional<Reply> best = Optional.empty();
 
@@ -111,8 +61,6 @@ final class FailoverCall {
 
     /** The height of a linearizable read, and the {@link System#nanoTime} at which it began. */
     private record Correction(long height, long beganNanos) {}
-
-    private record Lagging(HttpEndpoint node, RpcErrorException refusal) {}
 
     private record Reply(HttpEndpoint node, JsonNode result) {
         String status() {
@@ -136,9 +84,7 @@ final class FailoverCall {
             String method,
             ObjectNode parameters,
             Duration limit,
-            Duration wait,
-            Executor executor) {
-        this.executor = executor;
+            Duration wait) {
         this.session = session;
         this.consistency = consistency;
         this.method = method;
@@ -148,7 +94,8 @@ final class FailoverCall {
                 && session.urls().size() > 1
                 && Applications.libraries().stream().anyMatch(library -> library.isOncePerMember(method, parameters));
         this.deadline = System.nanoTime() + limit.toNanos();
-        this.lagDeadline = deadline - limit.toNanos() / 2;
+        // Nodes that lag are awaited for half of the timeout, so that the last attempt has time to get its answer.
+        this.retries = new RetryPolicy(limit.dividedBy(2));
         this.waitLeft = wait;
         this.waits = !wait.isZero();
     }
@@ -167,256 +114,197 @@ final class FailoverCall {
         return MethodKind.OTHER;
     }
 
-    static ObjectNode object() {
-        return MAPPER.createObjectNode();
+    /** Makes it a batch, whose result is the array of the results before the first call that has failed. */
+    FailoverCall followedBy(List<ObjectNode> further) {
+        following = further.stream().map(ObjectNode::deepCopy).toList();
+        return this;
     }
 
-    /** Like {@link #start}, for a batch. Its result is the array of the results before the first call that has failed. */
-    CompletableFuture<JsonNode> startWith(List<ObjectNode> further) {
-        following = List.copyOf(further);
-        return start();
-    }
-
-    /** Like {@link #start}, for a lean answer. */
-    CompletableFuture<JsonNode> startLean() {
+    /** Asks for a lean answer. */
+    FailoverCall lean() {
         lean = true;
-        return start();
+        return this;
     }
 
-    /** Sends the first request. Cancelling the future ends the call. */
-    CompletableFuture<JsonNode> start() {
-        tryNodes(session.inFailoverOrder().iterator());
-        return outcome;
-    }
-
-    /**
-     * Only the node whose response is returned to the caller changes the session's heights: a skipped node may be
-     * Byzantine.
-     */
-    private void succeed(JsonNode result) {
-        observe(result);
-        outcome.complete(result);
-    }
-
-    private void fail(Exception failure) {
-        if (failure instanceof RpcErrorException error) {
-            observe(error.details());
+    /** Only the response that the caller gets changes the session's heights: a skipped node may be Byzantine. */
+    JsonNode run() throws RpcErrorException, IOException, InterruptedException {
+        try {
+            Optional<JsonNode> complete = tryNodes();
+            JsonNode result = complete.isPresent() ? complete.get() : settle();
+            observe(result);
+            return result;
+        } catch (RpcErrorException e) {
+            observe(e.details());
+            throw e;
         }
-        outcome.completeExceptionally(failure);
     }
 
-    private void tryNodes(Iterator<HttpEndpoint> nodes) {
-        HttpEndpoint node = nodes.next();
-        new NodeAttempt(node, !nodes.hasNext(), () -> {
-                    if (nodes.hasNext() && !until(deadline).isZero()) {
-                        tryNodes(nodes);
-                    } else if (best.isEmpty()
-                            && !lagging.isEmpty()
-                            && until(lagDeadline).toMillis() > LAG_PAUSE_MILLIS) {
-                        retryLaggingNodes();
-                    } else {
-                        settle();
+    /** Returns the first complete answer. Each node is asked once, and those that lag again after a pause. */
+    private Optional<JsonNode> tryNodes() throws RpcErrorException, IOException, InterruptedException {
+        List<HttpEndpoint> nodes = session.inFailoverOrder();
+        while (true) {
+            List<HttpEndpoint> lagging = new ArrayList<>();
+            List<RpcErrorException> lags = new ArrayList<>();
+            for (HttpEndpoint node : nodes) {
+                try {
+                    Optional<JsonNode> result = ask(node, node.equals(nodes.getLast()));
+                    if (result.isPresent()) {
+                        return result;
                     }
-                })
-                .start();
+                } catch (RpcErrorException | IOException e) {
+                    boolean allowsAnother = !sent || RetryPolicy.allowsAnotherNode(e, kind, isRepeatable(node));
+                    // One node's refusal cannot undo what another may have done.
+                    boolean isOpen = e instanceof RpcErrorException && (retries.isInDoubt() || best.isPresent());
+                    if (RetryPolicy.isFatal(e) || !(allowsAnother || isOpen)) {
+                        throw e;
+                    }
+                    retries.failed(e, sent && kind.isWrite());
+                    if (e instanceof RpcErrorException error && error.isOverloadOfChain() && best.isPresent()) {
+                        return Optional
+                                .empty(); // the others would refuse too, and an earlier node holds the transaction
+                    }
+                    if (e instanceof RpcErrorException error && error.isLagging() && allowsAnother) {
+                        lagging.add(node);
+                        lags.add(error);
+                    }
+                    leave(node);
+                }
+                if (until(deadline).isZero()) {
+                    break;
+                }
+            }
+            if (best.isPresent() || lagging.isEmpty() || !retries.pause(Optional.empty())) {
+                return Optional.empty();
+            }
+            retries.forget(lags);
+            nodes = lagging;
+        }
     }
 
-    private void retryLaggingNodes() {
-        List<HttpEndpoint> nodes =
-                lagging.stream().map(Lagging::node).distinct().toList();
-        lagging.forEach(earlier -> failures.remove(earlier.refusal()));
-        lagging.clear();
-        CompletableFuture<Boolean> pause = new CompletableFuture<>();
-        var _ = pause.thenRunAsync(() -> tryNodes(nodes.iterator()), executor)
-                .handle((done, failure) -> failure != null && outcome.completeExceptionally(failure));
-        ClientThreads.after(Duration.ofMillis(LAG_PAUSE_MILLIS), () -> pause.complete(true));
+    private void leave(HttpEndpoint node) {
+        session.avoid(node);
+        if (isOncePerMember && retries.isInDoubt() && signedBy.isEmpty()) {
+            signedBy = session.memberOf(node);
+        }
     }
 
     /** Ends a call to which no node has given a complete answer. */
-    private void settle() {
+    private JsonNode settle() throws RpcErrorException, IOException, InterruptedException {
+        correction = Optional.empty();
         if (best.isEmpty()) {
-            fail(reportedFailure());
-            return;
+            throw retries.giveUp();
         }
-        Reply reply = best.get();
-        session.prefer(reply.node());
+        HttpEndpoint holder = best.get().node();
+        session.prefer(holder);
         // If the later nodes failed, some wait time remains.
-        if (!failures.isEmpty() && !reply.status().equals("EXECUTED") && waitLeft.toMillis() > 0) {
-            new NodeAttempt(reply.node(), true, () -> succeed(best.orElseThrow().result())).start();
-        } else {
-            succeed(reply.result());
+        if (retries.hasFailed() && !best.get().status().equals("EXECUTED") && waitLeft.toMillis() > 0) {
+            try {
+                return ask(holder, true).orElseGet(() -> best.orElseThrow().result());
+            } catch (RpcErrorException | IOException e) {
+                if (RetryPolicy.isFatal(e)) {
+                    throw e;
+                }
+                session.avoid(holder);
+            }
+        }
+        return best.orElseThrow().result();
+    }
+
+    /**
+     * Makes the call at one node; empty if another node should have it too.
+     *
+     * <p>A node that refuses a height may be behind, or the node that reported the height may have lied. A linearizable
+     * read settles this without trusting the latter: it includes every block that was final when it began.
+     *
+     * @param last only the last node may use all the remaining time
+     */
+    private Optional<JsonNode> ask(HttpEndpoint node, boolean last)
+            throws RpcErrorException, IOException, InterruptedException {
+        correction = Optional.empty();
+        long end = endOfTurn(last);
+        try {
+            return attempt(node, last, end);
+        } catch (RpcErrorException refusal) {
+            if (!mayRefuseFalseHeight(refusal)) {
+                throw refusal;
+            }
+            long began = System.nanoTime();
+            ObjectNode read = Json.object().put("consistency", Consistency.LINEARIZABLE.label());
+            try {
+                correction =
+                        Optional.of(new Correction(heightOfRead(exchange(node, PROBE, List.of(read), end)), began));
+            } catch (RpcErrorException | IOException e) {
+                throw refusal;
+            }
+            return attempt(node, last, endOfTurn(last));
         }
     }
 
-    /** The call at one node. It either ends the call or runs {@code next}. */
-    private final class NodeAttempt {
-        private final HttpEndpoint node;
-        private final boolean last;
-        private final Runnable next;
-        private final int parts;
-        private final long end;
-        private boolean sent;
+    private long endOfTurn(boolean last) {
+        return System.nanoTime() + until(deadline).toNanos() / (last ? 1 : 2);
+    }
 
-        /** @param last only the last node may use all the remaining time */
-        NodeAttempt(HttpEndpoint node, boolean last, Runnable next) {
-            this.node = node;
-            this.last = last;
-            this.next = next;
-            this.parts = last ? 1 : 2;
-            this.end = System.nanoTime() + until(deadline).toNanos() / parts;
+    private Optional<JsonNode> attempt(HttpEndpoint node, boolean last, long end)
+            throws RpcErrorException, IOException, InterruptedException {
+        sent = false;
+        if (isOncePerMember && session.memberOf(node).isEmpty()) {
+            // The node may be gone by the time that its member matters.
+            exchange(node, "system.identity", List.of(Json.object()), end)
+                    .path("member")
+                    .stringValueOpt()
+                    .ifPresent(member -> session.noteMember(node, member));
         }
-
-        void start() {
-            if (isOncePerMember && session.memberOf(node).isEmpty()) {
-                // The node may be gone by the time that its member matters.
-                exchange(node, "system.identity", object(), end, this::identified, this::failed);
-            } else {
-                probe();
-            }
+        if (signedBy.isPresent() && !signedBy.equals(session.memberOf(node))) {
+            return Optional.empty();
         }
-
-        private void identified(JsonNode identity) {
-            identity.optional("member").ifPresent(member -> session.noteMember(node, member.asString("")));
-            probe();
+        if (!last && needsProbe(node)) {
+            var _ = exchange(node, PROBE, List.of(withReadOptions(Json.object(), Consistency.BOUNDED)), end);
         }
-
-        /** Whether another node may get the call although this one may have executed it. */
-        private boolean isRepeatable() {
-            return kind.isIdempotent()
-                    || (isOncePerMember && session.memberOf(node).isPresent());
+        // A node must stop waiting early enough for its response to arrive.
+        Duration wait = Duration.ofNanos(Math.min(
+                TimeUnit.NANOSECONDS.convert(waitLeft) / (last ? 1 : 2),
+                until(end).toNanos() / 6 * 5));
+        if (waits && TIMEOUT_PARAMETERS.containsKey(method)) {
+            parameters.put(TIMEOUT_PARAMETERS.get(method), wait.toMillis());
         }
-
-        private void probe() {
-            if (signedBy.isPresent() && !signedBy.equals(session.memberOf(node))) {
-                next.run();
-            } else if (!last && needsProbe(node)) {
-                exchange(
-                        node,
-                        PROBE,
-                        withReadOptions(object(), Consistency.BOUNDED),
-                        end,
-                        fresh -> send(),
-                        this::failed);
-            } else {
-                send();
-            }
+        List<ObjectNode> calls = new ArrayList<>(following);
+        calls.addFirst(kind == MethodKind.READ ? withReadOptions(parameters, consistency) : parameters);
+        sent = true;
+        JsonNode result = exchange(node, method, calls, isRepeatable(node) ? end : deadline);
+        waitLeft = waitLeft.minus(wait);
+        if (kind == MethodKind.SUBMIT && result.has("receipt")) {
+            session.finalizedAt(node);
         }
+        return accept(new Reply(node, result));
+    }
 
-        private void send() {
-            // A node must stop waiting early enough for its response to arrive.
-            Duration wait = Duration.ofNanos(Math.min(
-                    TimeUnit.NANOSECONDS.convert(waitLeft) / parts, until(end).toNanos() / 6 * 5));
-            if (waits && TIMEOUT_PARAMETERS.containsKey(method)) {
-                parameters.put(TIMEOUT_PARAMETERS.get(method), wait.toMillis());
-            }
-            sent = true;
-            exchange(
-                    node,
-                    method,
-                    kind == MethodKind.READ ? withReadOptions(parameters, consistency) : parameters,
-                    isRepeatable() ? end : deadline,
-                    result -> {
-                        waitLeft = waitLeft.minus(wait);
-                        if (kind == MethodKind.SUBMIT && result.has("receipt")) {
-                            session.finalizedAt(node);
-                        }
-                        accept(new Reply(node, result)).ifPresentOrElse(FailoverCall.this::succeed, next);
-                    },
-                    this::failed);
-        }
-
-        private void failed(Exception failure) {
-            session.failedAt(node, failure);
-            if (!(failure instanceof RpcErrorException error)) {
-                unanswered((IOException) failure);
-            } else if (error.code() == RpcErrorException.STALE
-                    && !error.isLagging()
-                    && (!sent || kind == MethodKind.READ)
-                    && mayHaveSentFalseHeight()) {
-                repeatWithTrueHeight(error);
-            } else {
-                refused(error);
-            }
-        }
-
-        /**
-         * A node that refuses a height may be behind, or the node that reported the height may have lied. A
-         * linearizable read settles this without trusting the latter: it includes every block that was final when it
-         * began.
-         */
-        private void repeatWithTrueHeight(RpcErrorException refusal) {
-            long began = System.nanoTime();
-            Runnable giveUp = () -> {
-                correction = Optional.empty();
-                refused(refusal);
-            };
-            ObjectNode read = object().put("consistency", Consistency.LINEARIZABLE.label());
-            exchange(
-                    node,
-                    PROBE,
-                    read,
-                    end,
-                    result -> {
-                        correction = Optional.of(new Correction(heightOfRead(result), began));
-                        new NodeAttempt(node, last, giveUp).start();
-                    },
-                    failure -> giveUp.run());
-        }
-
-        private void refused(RpcErrorException e) {
-            boolean retry = !sent
-                    || (e.isNodeSpecific() && (isRepeatable() || (kind.isWrite() && e.hadNoEffect())))
-                    || (isOncePerMember && isRepeatable() && e.mayHaveTakenEffect());
-            if (e.isOverloadOfChain()) {
+    private JsonNode exchange(HttpEndpoint node, String name, List<ObjectNode> calls, long end)
+            throws RpcErrorException, IOException, InterruptedException {
+        // rpc.md, Naming the chain and Lean answers.
+        String query = session.chainFor(kind).map(chain -> "&chainId=" + chain).orElse("") + (lean ? "&lean=true" : "");
+        try {
+            return new RpcExchange(session, node, query).call(name, calls, until(end));
+        } catch (RpcErrorException | IOException e) {
+            session.failedAt(node, e);
+            if (e instanceof RpcErrorException error && error.isOverloadOfChain()) {
                 session.finalizedAt(node);
             }
-            if (!retry && ambiguous.isEmpty() && best.isEmpty()) {
-                fail(e);
-            } else if (e.isOverloadOfChain() && best.isPresent()) {
-                // The others would refuse too, and an earlier node holds the transaction.
-                failures.add(e);
-                settle();
-            } else {
-                if (retry && e.isLagging()) {
-                    lagging.add(new Lagging(node, e));
-                }
-                skip(e, sent && e.mayHaveTakenEffect());
-            }
-        }
-
-        private void unanswered(IOException e) {
-            boolean received = sent && mayHaveArrived(e);
-            if (e instanceof HistoryChangedException
-                    || e instanceof ClosedConnectionException
-                    || (received && !isRepeatable())) {
-                fail(e);
-            } else {
-                skip(e, received);
-            }
-        }
-
-        private void skip(Exception failure, boolean mayHaveRun) {
-            if (mayHaveRun && kind.isWrite()) {
-                ambiguous = Optional.of(failure);
-                signedBy = isOncePerMember ? session.memberOf(node) : Optional.empty();
-            }
-            failures.add(failure);
-            session.avoid(node);
-            next.run();
+            throw e;
         }
     }
 
-    static boolean mayHaveArrived(IOException failure) {
-        return !(failure instanceof ConnectException
-                || failure instanceof HttpConnectTimeoutException
-                || AccessException.isPermanent(failure));
+    /** Whether another node may get the call although this one may have executed it. */
+    private boolean isRepeatable(HttpEndpoint node) {
+        return kind.isIdempotent() || (isOncePerMember && session.memberOf(node).isPresent());
     }
 
-    private boolean mayHaveSentFalseHeight() {
-        return correction.isEmpty()
-                && session.reported().needed()
-                        > Math.max(
-                                session.required(), parameters.path("minHeight").asLong(0));
+    private boolean mayRefuseFalseHeight(RpcErrorException refusal) {
+        long demanded =
+                Math.max(session.required(), parameters.path("minHeight").asLong(0));
+        return refusal.code() == RpcErrorException.STALE
+                && !refusal.isLagging()
+                && (!sent || kind == MethodKind.READ)
+                && session.reported().needed() > demanded;
     }
 
     /** A stale node would accept a write and never finalize it, and would report an old head. A read detects this. */
@@ -446,18 +334,6 @@ final class FailoverCall {
         return Optional.empty();
     }
 
-    /** A later node's rejection must not hide that an earlier node may have accepted the write. */
-    private Exception reportedFailure() {
-        Exception reported = ambiguous
-                .or(() -> failures.stream()
-                        .filter(RpcErrorException.class::isInstance)
-                        .findFirst())
-                .orElseGet(() -> failures.getLast());
-        failures.remove(reported);
-        failures.forEach(reported::addSuppressed);
-        return reported;
-    }
-
     /** Adds the options of a read to its parameters. The caller's own {@code consistency} takes precedence. */
     private ObjectNode withReadOptions(ObjectNode given, Consistency level) {
         ObjectNode read = given.deepCopy();
@@ -471,97 +347,6 @@ final class FailoverCall {
         return read.put("consistency", label);
     }
 
-    /** Sends a request. {@code onFailure} gets an {@link RpcErrorException} or an {@link IOException}. */
-    private void exchange(
-            HttpEndpoint node,
-            String name,
-            ObjectNode arguments,
-            long end,
-            Consumer<JsonNode> onResult,
-            Consumer<Exception> onFailure) {
-        if (outcome.isDone()) {
-            return;
-        }
-        // Random, so that the answer to a request of another call or process cannot pass for this one's.
-        long id = ThreadLocalRandom.current().nextLong(MAX_ID);
-        JsonNode call = request(id, name, arguments);
-        boolean isBatch = name.equals(method) && !following.isEmpty();
-        if (isBatch) {
-            ArrayNode batch = MAPPER.createArrayNode().add(call);
-            following.forEach(next -> batch.add(request(id + batch.size(), name, next)));
-            call = batch;
-        }
-        // rpc.md, Naming the chain and Lean answers.
-        String query = session.chainFor(kind).map(chain -> "&chainId=" + chain).orElse("") + (lean ? "&lean=true" : "");
-        CompletableFuture<HttpEndpoint.Response> posted;
-        try {
-            posted = node.post(MAPPER.writeValueAsBytes(call), query, until(end), executor);
-        } catch (JacksonException e) {
-            fail(e);
-            return;
-        }
-        var _ = outcome.whenComplete((result, failure) -> posted.cancel(false));
-        var _ = posted.handleAsync(
-                        (response, failure) -> {
-                            if (failure instanceof IOException unanswered) {
-                                onFailure.accept(unanswered);
-                            } else if (failure != null) {
-                                outcome.completeExceptionally(failure);
-                            } else {
-                                try {
-                                    onResult.accept(resultOf(node, response, id, isBatch));
-                                } catch (RpcErrorException | IOException e) {
-                                    onFailure.accept(e);
-                                }
-                            }
-                            return true;
-                        },
-                        executor)
-                // The call must also end if the step throws, or the executor rejects it.
-                .exceptionally(outcome::completeExceptionally);
-    }
-
-    private static ObjectNode request(long id, String name, ObjectNode arguments) {
-        return object().put("jsonrpc", "2.0").put("id", id).put("method", name).set("params", arguments);
-    }
-
-    private JsonNode resultOf(HttpEndpoint node, HttpEndpoint.Response response, long id, boolean isBatch)
-            throws RpcErrorException, IOException {
-        JsonNode parsed = parse(response.status(), response.body(), node.through(), isBatch);
-        JsonNode answer = parsed.isArray() ? parsed.path(0) : parsed;
-        // A node that refuses a request without reading it names no id.
-        if (answer.hasNonNull("id") && answer.get("id").asLong(-1) != id) {
-            throw new IOException("it answers another request: check any proxy in front of the node");
-        }
-        session.answered();
-        JsonNode error = answer.path("error");
-        boolean isMismatch = error.path("code").asInt(0) == RpcErrorException.CHAIN_MISMATCH;
-        for (JsonPointer pointer : CHAIN_ID_POINTERS) {
-            String chain = answer.at(pointer).asString("");
-            if (!isMismatch && CHAIN_ID.matcher(chain).matches()) {
-                session.answeredFrom(chain);
-            }
-        }
-        if (error.isObject()) {
-            throw new RpcErrorException(
-                    error.path("code").asInt(0), error.path("message").asString("unknown error"), error.path("data"));
-        }
-        if (!isBatch) {
-            return answer.path("result");
-        }
-        ArrayNode results = MAPPER.createArrayNode();
-        for (JsonNode each : parsed) {
-            if (!each.has("result") || each.path("id").asLong(-1) != id + results.size()) {
-                break;
-            }
-            results.add(each.get("result"));
-        }
-        if (results.isEmpty()) {
-            throw new IOException("the response does not answer the calls of the batch in their order");
-        }
-        return results;
-    }
-
     /** Records the height of a snapshot that was read, of a write, or of the writes of a batch. */
     private void observe(JsonNode answer) {
         if (answer.isArray() && !following.isEmpty()) {
@@ -571,9 +356,7 @@ final class FailoverCall {
         ReportedHeights reported = session.reported();
         correction.ifPresent(found -> reported.correct(found.height(), found.beganNanos()));
         if (kind != MethodKind.QUERY) {
-
             reported.add(Math.max(heightOfRead(answer), answer.path("height").asLong(0)));
-
             answer.path("results")
                     .forEach(vote -> reported.add(vote.path("height").asLong(0)));
         }
@@ -585,23 +368,5 @@ final class FailoverCall {
 
     private static Duration until(long nanos) {
         return Duration.ofNanos(Math.max(0, nanos - System.nanoTime()));
-    }
-
-    private static JsonNode parse(int status, byte[] body, String through, boolean isBatch) throws IOException {
-        try {
-            JsonNode answer = UntrustedJson.read(MAPPER, body);
-            JsonNode first = isBatch && answer.isArray() ? answer.path(0) : answer;
-            if (first.has("result") || first.path("error").isObject()) {
-                return answer;
-            }
-        } catch (JacksonException | IOException e) {
-            // reported below with the received text
-        }
-        String text = new String(body, StandardCharsets.UTF_8).strip();
-        Optional<AccessException> refused = AccessException.ofResponse(status, text, through);
-        if (refused.isPresent()) {
-            throw refused.get();
-        }
-        throw new HttpStatusException(status, text, through);
     }
 }

@@ -1,6 +1,9 @@
 package io.quorate.client;
 
+import io.quorate.api.http.HttpDialer;
 import io.quorate.api.http.HttpRoute;
+import io.quorate.api.http.HttpSocket;
+import io.quorate.api.http.ProxyException;
 import io.quorate.api.net.HostResolver;
 import java.io.EOFException;
 import java.io.IOException;
@@ -9,9 +12,8 @@ import java.net.SocketException;
 import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
-import java.nio.channels.CancelledKeyException;
-import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -19,43 +21,46 @@ import java.util.Set;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingDeque;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ConnectionClosedException;
-import org.apache.hc.core5.reactor.IOSession;
-import org.apache.hc.core5.util.Timeout;
+import org.apache.hc.core5.http.NoHttpResponseException;
+import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
+import org.apache.hc.core5.http.protocol.HttpCoreContext;
 
 /**
- * Posts JSON to one HTTP or HTTPS URL, and keeps its connections open for later requests. Each pending request has a
- * connection, but no thread. A request is never sent twice. Thread-safe.
- *
- * <p>Uses Apache HttpCore, because the platform's HTTP client takes a third of a short command's time to start.
+ * Posts JSON to one HTTP or HTTPS URL, and keeps its connections open for later requests. A request is never sent
+ * twice. Thread-safe.
  */
 final class HttpEndpoint {
     /** As many as a node accepts by default. Further idle connections are closed. */
     private static final int MAX_IDLE = 1_000;
 
     /** A router may silently drop an idle connection. */
-    private static final Timeout IDLE_TIMEOUT = Timeout.ofSeconds(30);
+    private static final long IDLE_SECONDS = 30;
 
-    private final URI url;
-    private final HttpRoute route;
     private final RpcConnection.Node node;
+    private final HttpRoute route;
     private final int maxBytes;
     private final HttpDialer dialer;
 
     /** The connection that was used last comes first, so that those which the load does not need time out. */
-    private final BlockingDeque<IOSession> idle = new LinkedBlockingDeque<>(MAX_IDLE);
+    private final BlockingDeque<Idle> idle = new LinkedBlockingDeque<>(MAX_IDLE);
 
-    private final Set<Post> pending = ConcurrentHashMap.newKeySet();
-    private final AtomicBoolean closed = new AtomicBoolean();
+    @SuppressWarnings("HashKeys") // futures are hashed by identity
+    private final Set<CompletableFuture<Boolean>> exchanges = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean closed;
 
     @SuppressWarnings("ArrayRecordComponent") // one caller reads it, and a copy may be megabytes
     record Response(int status, byte[] body) {}
+
+    /** @param taken the socket is closed if this fails, as it does after a while */
+    private record Idle(HttpSocket socket, CompletableFuture<Boolean> taken) {}
 
     /**
      * Creates an endpoint. Sends nothing yet.
@@ -68,16 +73,14 @@ final class HttpEndpoint {
     }
 
     HttpEndpoint(RpcConnection.Node node, int maxBytes, Map<String, String> environment, HostResolver resolver) {
-        this.url = node.url();
-        this.route = new HttpRoute(url, environment);
         this.node = node;
+        this.route = new HttpRoute(node.url(), environment);
         this.maxBytes = maxBytes;
-        this.dialer = new HttpDialer(node, route, through(), resolver);
-        ClientThreads.openEndpoint();
+        this.dialer = new HttpDialer(resolver);
     }
 
     URI url() {
-        return url;
+        return node.url();
     }
 
     /** Names the outgoing proxy for a message; empty if the connection is direct. */
@@ -91,213 +94,161 @@ final class HttpEndpoint {
     }
 
     /**
-     * Sends a request and reads the response. The future completes on a thread that must not block. It fails with a
-     * {@link ConnectException} or an {@link HttpConnectTimeoutException} if nothing was sent, and with an
-     * {@link HttpTimeoutException} if the response is not complete in time. Cancelling it closes the connection.
+     * Sends a request and reads the response. An interrupt closes the connection.
      *
      * @param query further parameters for the URL, each after an ampersand
      * @param limit overall timeout, which also ends an endless response
-     * @param executor asks for the token if the request has had to wait for a connection
+     * @throws IOException a {@link ConnectException}, an {@link HttpConnectTimeoutException} or an {@link AccessException} if
+     *     nothing was sent, and an {@link HttpTimeoutException} if the response is not complete in time
      */
-    CompletableFuture<Response> post(byte[] json, String query, Duration limit, Executor executor) {
-        if (closed.get()) {
-            return CompletableFuture.failedFuture(new ClosedConnectionException());
+    Response post(byte[] json, String query, Duration limit) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + limit.toNanos();
+        CompletableFuture<Boolean> exchange = failingAfter(limit.toNanos(), TimeUnit.NANOSECONDS);
+        exchanges.add(exchange);
+        boolean sent = false;
+        try {
+            requireTime(exchange, deadline);
+            HttpSocket socket = connection(exchange);
+            // Asked for after connecting: a node that has just restarted has written its new token by then.
+            Optional<String> token = node.token().get();
+            ClassicHttpRequest request = route.post(json);
+            token.ifPresent(bearer -> request.setHeader("Authorization", "Bearer " + bearer));
+            // rpc.md, Timeouts.
+            request.setPath(request.getPath() + (url().getQuery() == null ? "?" : "&") + "timeoutMillis="
+                    + requireTime(exchange, deadline).toMillis() + query);
+            sent = true;
+            ClassicHttpResponse head = socket.send(request);
+            byte[] body = socket.body(head, maxBytes);
+            if (exchange.complete(true)
+                    && DefaultConnectionReuseStrategy.INSTANCE.keepAlive(request, head, HttpCoreContext.create())) {
+                release(socket);
+            } else {
+                socket.close();
+            }
+            return new Response(head.getCode(), redacted(head.getCode(), body, token));
+        } catch (IOException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            if (closed) {
+                throw new ClosedConnectionException();
+            }
+            if (System.nanoTime() - deadline >= 0) {
+                throw timeout(sent, limit);
+            }
+            throw sent ? afterSending(e) : beforeSending(e);
+        } finally {
+            exchanges.remove(exchange);
+            exchange.cancel(false);
         }
-        if (limit.isZero()) {
-            return CompletableFuture.failedFuture(new HttpConnectTimeoutException("deadline exceeded"));
-        }
-        return new Post(json, query, limit, executor).start();
     }
 
-    private void release(IOSession connection) {
-        connection.setSocketTimeout(IDLE_TIMEOUT);
-        while (!idle.offerFirst(connection)) {
-            Optional.ofNullable(idle.pollLast()).ifPresent(HttpDialer::close);
+    private static CompletableFuture<Boolean> failingAfter(long time, TimeUnit unit) {
+        return new CompletableFuture<Boolean>().orTimeout(time, unit);
+    }
+
+    /** Returns the time that is left for an exchange, and throws if it is over. */
+    private Duration requireTime(CompletableFuture<Boolean> exchange, long deadline) throws IOException {
+        long left = deadline - System.nanoTime();
+        if (closed || exchange.isDone() || left <= 0 || Thread.currentThread().isInterrupted()) {
+            throw new IOException("the exchange has ended");
         }
-        if (closed.get()) {
+        return Duration.ofNanos(left);
+    }
+
+    private HttpSocket connection(CompletableFuture<Boolean> exchange) throws IOException, InterruptedException {
+        for (Idle last = idle.pollFirst(); last != null; last = idle.pollFirst()) {
+            if (last.taken().complete(true) && last.socket().isQuiet()) {
+                dialer.reuse(last.socket(), exchange);
+                return last.socket();
+            }
+            last.socket().close();
+        }
+        HttpSocket socket = dialer.open(route, exchange);
+        if (route.needsTls()) {
+            startTls(socket);
+        }
+        return socket;
+    }
+
+    private void startTls(HttpSocket socket) throws IOException {
+        try {
+            SSLContext context =
+                    node.authorities().isPresent() ? node.authorities().get().context() : SSLContext.getDefault();
+            socket.startTls(route, context.getSocketFactory());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IOException(e.getMessage(), e);
+        } catch (IOException e) {
+            Optional<AccessException> refused =
+                    e instanceof SSLException tls ? AccessException.ofHandshake(tls, through()) : Optional.empty();
+            throw refused.isPresent()
+                    ? refused.get()
+                    : new IOException("connection lost during the TLS handshake" + through(), e);
+        }
+    }
+
+    private void release(HttpSocket socket) {
+        Idle released = new Idle(socket, failingAfter(IDLE_SECONDS, TimeUnit.SECONDS));
+        var _ = released.taken().exceptionally(_ -> {
+            socket.close();
+            return false;
+        });
+        if (!idle.offerFirst(released)) {
+            released.taken().cancel(false);
+        }
+        if (closed) {
             closeIdle();
         }
     }
 
     /** Closes all connections. Pending and later requests fail with a {@link ClosedConnectionException}. */
     void close() {
-        if (closed.compareAndSet(false, true)) {
-            pending.forEach(Post::abort);
-            closeIdle();
-            ClientThreads.closeEndpoint();
-        }
+        closed = true;
+        exchanges.forEach(exchange -> exchange.completeExceptionally(new ClosedConnectionException()));
+        closeIdle();
     }
 
     private void closeIdle() {
-        for (IOSession connection = idle.pollFirst(); connection != null; connection = idle.pollFirst()) {
-            HttpDialer.close(connection);
+        for (Idle each = idle.pollFirst(); each != null; each = idle.pollFirst()) {
+            each.taken().cancel(false);
         }
     }
 
-    private IOException afterSending(Throwable failure) {
-        if (failure instanceof ConnectionClosedException
-                || failure instanceof ClosedChannelException
-                || failure instanceof CancelledKeyException) {
+    private IOException timeout(boolean sent, Duration limit) {
+        if (limit.isZero()) {
+            return new HttpConnectTimeoutException("deadline exceeded");
+        }
+        // What has cut this connection has probably cut the idle ones too, and each would cost a call its time.
+        closeIdle();
+        return sent
+                ? new HttpTimeoutException("request timed out" + through())
+                : new HttpConnectTimeoutException("connection timed out" + through());
+    }
+
+    private IOException beforeSending(IOException failure) {
+        return switch (failure) {
+            case AccessException refused -> refused;
+            case ProxyException proxy when proxy.isPermanent() -> AccessException.ofProxy(proxy);
+            case ProxyException proxy -> causedBy(proxy, new ConnectException(proxy.getMessage()));
+            default ->
+                causedBy(failure, new ConnectException("cannot connect to " + node + ": " + failure.getMessage()));
+        };
+    }
+
+    private IOException afterSending(IOException failure) {
+        if (failure instanceof ConnectionClosedException || failure instanceof NoHttpResponseException) {
             return new EOFException("connection closed without a response" + through());
         }
-        // A channel reports a broken pipe as a plain IOException, which callers would take for an invalid response.
-        if (failure.getClass() == IOException.class) {
-            return (IOException) new SocketException(failure.getMessage()).initCause(failure);
-        }
-        return failure instanceof IOException io ? io : new IOException("invalid HTTP response", failure);
+        // A channel reports a broken connection as a plain IOException, which callers would take for an invalid
+        // response.
+        return failure.getClass() == IOException.class && failure.getCause() == null
+                ? causedBy(failure, new SocketException(failure.getMessage()))
+                : failure;
     }
 
-    /** One request, from the search for a connection to its response or timeout. */
-    private final class Post {
-        private final byte[] json;
-        private final String query;
-        private final Duration limit;
-        private final long began = System.nanoTime();
-        private final Executor executor;
-        private final ClientThreads threads = ClientThreads.beginRequest();
-        private final CompletableFuture<Response> outcome = new CompletableFuture<>();
-        private Optional<RoundTrip> trip = Optional.empty();
-        private Optional<IOSession> used = Optional.empty();
-        private boolean expired;
-        private volatile Optional<IOSession> reusable = Optional.empty();
-
-        Post(byte[] json, String query, Duration limit, Executor executor) {
-            this.json = json;
-            this.query = query;
-            this.limit = limit;
-            this.executor = executor;
-        }
-
-        CompletableFuture<Response> start() {
-            Future<?> timer = threads.schedule(limit, this::expire);
-            pending.add(this);
-            // A second future, so that the request has ended before the caller continues, and perhaps exits.
-            CompletableFuture<Response> result = new CompletableFuture<>();
-            var _ = outcome.whenComplete((response, failure) -> {
-                timer.cancel(false);
-                pending.remove(this);
-                ClientThreads.endRequest();
-                if (failure == null) {
-                    reusable.ifPresent(HttpEndpoint.this::release);
-                    result.complete(response);
-                } else {
-                    result.completeExceptionally(failure);
-                }
-            });
-            var _ = result.whenComplete((response, failure) -> outcome.cancel(false));
-            if (closed.get()) {
-                abort();
-                return result;
-            }
-            IOSession connection = idle.pollFirst();
-            while (connection != null && !connection.isOpen()) {
-                connection = idle.pollFirst();
-            }
-            if (connection == null) {
-                connect();
-            } else {
-                send(connection, true);
-            }
-            return result;
-        }
-
-        private void connect() {
-            CompletableFuture<IOSession> opening = dialer.open(threads);
-            onFailure(() -> opening.cancel(false));
-            var _ = opening.whenComplete((connection, failure) -> {
-                if (failure != null) {
-                    outcome.completeExceptionally(failure);
-                    return;
-                }
-                // An interrupted caller never runs the task.
-                onFailure(() -> HttpDialer.close(connection));
-                try {
-                    executor.execute(() -> send(connection, false));
-                } catch (RejectedExecutionException e) {
-                    outcome.completeExceptionally(e);
-                }
-            });
-        }
-
-        private void send(IOSession connection, boolean reused) {
-            if (reused) {
-                onFailure(() -> HttpDialer.close(connection));
-            }
-            try {
-                connection.setSocketTimeout(Timeout.DISABLED);
-                ClassicHttpRequest request = route.post(json);
-                // rpc.md, Timeouts.
-                long leftMillis =
-                        Math.max(0, limit.minusNanos(System.nanoTime() - began).toMillis());
-                request.setPath(request.getPath() + (url.getQuery() == null ? "?" : "&") + "timeoutMillis=" + leftMillis
-                        + query);
-                // Asked for after connecting: a node that has just restarted has written its new token by then.
-                Optional<String> token = node.token().get();
-                token.ifPresent(bearer -> request.setHeader("Authorization", "Bearer " + bearer));
-                RoundTrip next = new RoundTrip(connection, request, json, maxBytes, reused);
-                if (!begin(next, connection)) {
-                    return;
-                }
-                var _ = next.start().whenComplete((response, failure) -> {
-                    if (failure != null && !reused && !outcome.isDone()) {
-                        dialer.avoid(connection);
-                    }
-                    if (failure == null) {
-                        reusable = next.isReusable() ? Optional.of(connection) : Optional.empty();
-                        outcome.complete(
-                                new Response(response.status(), redacted(response.status(), response.body(), token)));
-                        if (!next.isReusable()) {
-                            HttpDialer.close(connection);
-                        }
-                    } else if (!next.withdraw()) {
-                        outcome.completeExceptionally(afterSending(failure));
-                    } else if (reused) {
-                        HttpDialer.close(connection);
-                        connect(); // the server had closed the idle connection
-                    } else {
-                        outcome.completeExceptionally(
-                                new ConnectException("connection closed before the request" + through())
-                                        .initCause(failure));
-                    }
-                });
-            } catch (IOException | RuntimeException e) {
-                outcome.completeExceptionally(e);
-            }
-        }
-
-        private synchronized boolean begin(RoundTrip next, IOSession connection) {
-            used = Optional.of(connection);
-            trip = Optional.of(next);
-            return !expired && !outcome.isDone();
-        }
-
-        void abort() {
-            outcome.completeExceptionally(new ClosedConnectionException());
-        }
-
-        private void expire() {
-            boolean unsent;
-            synchronized (this) {
-                expired = true;
-                unsent = trip.isEmpty() || trip.get().withdraw();
-                // The kernel accepts connections for a server that hangs, so its address would win every race.
-                used.ifPresent(dialer::avoid);
-            }
-            // What has cut this connection has probably cut the idle ones too, and each would cost a call its time.
-            closeIdle();
-            outcome.completeExceptionally(
-                    unsent
-                            ? new HttpConnectTimeoutException("connection timed out" + through())
-                            : new HttpTimeoutException("request timed out" + through()));
-        }
-
-        private void onFailure(Runnable cleanUp) {
-            var _ = outcome.whenComplete((response, failure) -> {
-                if (failure != null) {
-                    cleanUp.run();
-                }
-            });
-        }
+    private static IOException causedBy(IOException cause, IOException failure) {
+        failure.initCause(cause);
+        return failure;
     }
 
     /** An error page may repeat the request's headers, and its text ends up in messages. */

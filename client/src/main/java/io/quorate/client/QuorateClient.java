@@ -32,7 +32,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -143,8 +142,7 @@ public record QuorateClient(RpcConnection connection) implements AutoCloseable {
      */
     public Submission submit(Transaction transaction, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {
-        CallerExecutor caller = new CallerExecutor();
-        return caller.await(submitAsync(transaction, wait, caller));
+        return submitting(transaction, wait).run();
     }
 
     /**
@@ -153,22 +151,18 @@ public record QuorateClient(RpcConnection connection) implements AutoCloseable {
      * calls may be pending.
      *
      * @param wait maximum time for which the nodes wait for finality, up to a minute
-     * @param executor handles the responses and completes the future, on a thread of its own
+     * @param executor completes the future, and so runs its callbacks
      */
     public CompletableFuture<Submission> submitAsync(Transaction transaction, Duration wait, Executor executor) {
+        return BackgroundCall.start(submitting(transaction, wait), executor);
+    }
+
+    private CheckedRead<Submission> submitting(Transaction transaction, Duration wait) {
         ObjectNode parameters = RpcConnection.parameters()
                 .put("transaction", HexFormat.of().formatHex(transaction.bytes()))
                 .put("waitMillis", wait.toMillis());
-        CompletableFuture<JsonNode> call = connection.callAsync("tx.submit", parameters, wait, executor);
-        CompletableFuture<Submission> submitted = call.thenApply(answer -> {
-            try {
-                return submission(transaction.id(), answer);
-            } catch (IOException e) {
-                throw new CompletionException(e);
-            }
-        });
-        var _ = submitted.whenComplete((submission, failure) -> call.cancel(false));
-        return submitted;
+        FailoverCall call = connection.newCall("tx.submit", parameters, wait);
+        return () -> submission(transaction.id(), call.run());
     }
 
     /**

@@ -2,6 +2,7 @@ package io.quorate.client;
 
 import io.quorate.api.http.HostText;
 import io.quorate.api.http.TrustedNetwork;
+import io.quorate.api.json.Json;
 import io.quorate.api.rpc.MethodKind;
 import io.quorate.api.text.SavedText;
 import io.quorate.protocol.types.ChainId;
@@ -300,7 +301,6 @@ public final class RpcConnection implements AutoCloseable {
 
     /**
      * Closes the sockets of this connection and of its views. Pending and later calls fail with a {@link ClosedConnectionException}.
-     * The threads that all connections of a process share end with the last of them.
      */
     @Override
     public void close() {
@@ -326,17 +326,12 @@ public final class RpcConnection implements AutoCloseable {
 
     /** Whether a write may have taken effect, or still may, although its call has failed like this. */
     public static boolean mayHaveRun(Exception failure) {
-        if (failure instanceof HistoryChangedException) {
-            return false;
-        }
-        return failure instanceof IOException unanswered
-                ? FailoverCall.mayHaveArrived(unanswered)
-                : failure instanceof RpcErrorException error && error.mayHaveTakenEffect();
+        return RetryPolicy.mayHaveRun(failure);
     }
 
     /** A new, empty object for the parameters of a call. */
     public static ObjectNode parameters() {
-        return FailoverCall.object();
+        return Json.object();
     }
 
     /**
@@ -350,35 +345,32 @@ public final class RpcConnection implements AutoCloseable {
      */
     public JsonNode call(String method, ObjectNode parameters, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {
-        CallerExecutor caller = new CallerExecutor();
-        return caller.await(callAsync(method, parameters, wait, caller));
+        return newCall(method, parameters, wait).run();
     }
 
     /**
      * Like {@link #call}, but does not wait. The future fails with the exceptions that {@code call} throws. Cancelling
      * it closes the call's socket, but a write may still take effect.
      *
-     * <p>A pending call occupies a socket and no thread. The caller must limit the number of pending calls: by default,
+     * <p>A pending call occupies a socket and a virtual thread. The caller must limit the number of pending calls: by default,
      * a node accepts 1,000 connections from all its clients together.
      *
-     * @param executor parses responses, fails over, and completes the future. One thread is enough. It must not run
-     *     tasks on the thread that submits them, because that one serves the sockets of all clients
+     * @param executor completes the future, and so runs its callbacks
      */
     public CompletableFuture<JsonNode> callAsync(
             String method, ObjectNode parameters, Duration wait, Executor executor) {
-        return newCall(method, parameters, wait, executor).start();
+        return BackgroundCall.start(newCall(method, parameters, wait)::run, executor);
     }
 
     /** Like {@link #call}, for a result that is bound to a record, which restores what a lean answer leaves out. */
     JsonNode callLean(String method, ObjectNode parameters, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {
-        CallerExecutor caller = new CallerExecutor();
-        return caller.await(newCall(method, parameters, wait, caller).startLean());
+        return newCall(method, parameters, wait).lean().run();
     }
 
-    private FailoverCall newCall(String method, ObjectNode parameters, Duration wait, Executor executor) {
+    FailoverCall newCall(String method, ObjectNode parameters, Duration wait) {
         Duration limit = min(timeout.plus(wait), remaining());
-        return new FailoverCall(session, consistency, method, parameters, limit, wait, executor);
+        return new FailoverCall(session, consistency, method, parameters, limit, wait);
     }
 
     /**
@@ -391,11 +383,13 @@ public final class RpcConnection implements AutoCloseable {
      *     first call does
      */
     public CompletableFuture<List<JsonNode>> callInOrder(String method, List<ObjectNode> calls, Executor executor) {
-        Duration limit = min(timeout, remaining());
-        return new FailoverCall(session, consistency, method, calls.getFirst(), limit, Duration.ZERO, executor)
-                .startWith(calls.subList(1, calls.size()))
-                .thenApply(result -> calls.size() == 1
-                        ? List.of(result)
-                        : result.valueStream().toList());
+        FailoverCall batch =
+                newCall(method, calls.getFirst(), Duration.ZERO).followedBy(calls.subList(1, calls.size()));
+        boolean isSingle = calls.size() == 1;
+        return BackgroundCall.start(
+                () -> isSingle
+                        ? List.of(batch.run())
+                        : batch.run().valueStream().toList(),
+                executor);
     }
 }

@@ -525,15 +525,13 @@ class FailoverTest {
     }
 
     private static void submit(Session session, Duration wait) throws Exception {
-        CallerExecutor caller = new CallerExecutor();
-        caller.await(new FailoverCall(
+        new FailoverCall(
                         session,
                         Consistency.BOUNDED,
                         "tx.submit",
                         RpcConnection.parameters(),
                         Duration.ofMinutes(1),
-                        wait,
-                        caller)
-                .start());
+                        wait)
+                .run();
     }
 }

@@ -15,11 +15,13 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +46,7 @@ class HttpEndpointTest {
     private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok";
 
     private final ServerSocket server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
-    private final ExecutorService caller = Executors.newSingleThreadExecutor();
+    private final ExecutorService caller = Executors.newCachedThreadPool();
     private final HttpEndpoint endpoint = endpoint("http");
 
     HttpEndpointTest() throws IOException {
@@ -63,13 +65,11 @@ class HttpEndpointTest {
     }
 
     private Future<HttpEndpoint.Response> post(HttpEndpoint to) {
-        return caller.submit(() -> {
-            CallerExecutor steps = new CallerExecutor();
-            CompletableFuture<HttpEndpoint.Response> posted =
-                    to.post("{}".getBytes(US_ASCII), "", Duration.ofMinutes(1), steps);
-            posted.whenComplete((response, failure) -> steps.execute(() -> {}));
-            return steps.await(posted);
-        });
+        return post(to, "{}".getBytes(US_ASCII), Duration.ofMinutes(1));
+    }
+
+    private Future<HttpEndpoint.Response> post(HttpEndpoint to, byte[] json, Duration limit) {
+        return caller.submit(() -> to.post(json, "", limit));
     }
 
     /** Reads a request, answers it, and returns it. */
@@ -157,7 +157,7 @@ class HttpEndpointTest {
             });
             new Thread(closing).start();
             while (!accepted.isDone()) {
-                assertThatThrownBy(named.post(new byte[0], "", Duration.ofMillis(200), caller)::get)
+                assertThatThrownBy(post(named, new byte[0], Duration.ofMillis(200))::get)
                         .hasCauseInstanceOf(IOException.class);
             }
         } finally {
@@ -169,9 +169,8 @@ class HttpEndpointTest {
     @Test
     void aTimeoutAlsoClosesTheIdleConnectionsSinceTheirPeerHasGoneToo() throws Exception {
         byte[] json = "{}".getBytes(US_ASCII);
-        List<Future<HttpEndpoint.Response>> concurrent = List.of(
-                endpoint.post(json, "", Duration.ofMinutes(1), caller),
-                endpoint.post(json, "", Duration.ofMinutes(1), caller));
+        List<Future<HttpEndpoint.Response>> concurrent =
+                List.of(post(endpoint, json, Duration.ofMinutes(1)), post(endpoint, json, Duration.ofMinutes(1)));
         try (Socket first = server.accept();
                 Socket second = server.accept()) {
             answer(first, OK);
@@ -179,7 +178,7 @@ class HttpEndpointTest {
             for (Future<HttpEndpoint.Response> call : concurrent) {
                 call.get();
             }
-            assertThatThrownBy(endpoint.post(json, "", Duration.ofMillis(50), caller)::get)
+            assertThatThrownBy(post(endpoint, json, Duration.ofMillis(50))::get)
                     .hasCauseInstanceOf(HttpTimeoutException.class);
 
             Future<HttpEndpoint.Response> next = post(endpoint);
@@ -209,6 +208,34 @@ class HttpEndpointTest {
             assertThatThrownBy(call::get).hasCauseInstanceOf(InterruptedException.class);
             assertThat(socket.getInputStream().read()).isNegative();
         }
+    }
+
+    @Test
+    void aServerThatReadsNothingCannotHoldAWriteBeyondItsTimeout() {
+        assertThatThrownBy(post(endpoint, new byte[64 << 20], Duration.ofMillis(200))::get)
+                .hasCauseInstanceOf(HttpTimeoutException.class);
+    }
+
+    @Test
+    void aRefusalIsReadAlthoughTheServerTakesNoBody() throws Exception {
+        byte[] large = Arrays.copyOf("{}".getBytes(US_ASCII), 64 << 20);
+        Future<HttpEndpoint.Response> call = post(endpoint, large, Duration.ofMinutes(1));
+        try (Socket socket = server.accept()) {
+            socket.setTcpNoDelay(true);
+            answer(socket, "HTTP/1.1 413 Too Large\r\nContent-Length: 0\r\n\r\n");
+        }
+        assertThat(call.get().status()).isEqualTo(413);
+    }
+
+    @Test
+    void aLookupThatHangsCannotHoldACallBeyondItsTimeout() {
+        CompletableFuture<InetAddress[]> found = new CompletableFuture<>();
+        RpcConnection.Node node = new RpcConnection.Node("http://localhost:" + server.getLocalPort(), Optional.empty());
+        HttpEndpoint named = new HttpEndpoint(node, 100, Map.of(), _ -> found.join());
+
+        assertThatThrownBy(post(named, new byte[0], Duration.ofMillis(50))::get)
+                .hasCauseInstanceOf(HttpConnectTimeoutException.class);
+        found.complete(new InetAddress[] {server.getInetAddress()});
     }
 
     @Test
@@ -323,9 +350,7 @@ class HttpEndpointTest {
             HttpEndpoint right = at.apply("127.0.0.1");
             assertThat(post(right).get().status()).isEqualTo(200);
             byte[] manyRecords = new byte[1 << 20];
-            assertThat(right.post(manyRecords, "", Duration.ofMinutes(1), caller)
-                            .get()
-                            .body())
+            assertThat(post(right, manyRecords, Duration.ofMinutes(1)).get().body())
                     .isEqualTo(manyRecords);
             assertThatThrownBy(post(at.apply("localhost"))::get)
                     .cause()

@@ -12,21 +12,15 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.HttpHost;
-import org.apache.hc.core5.http.config.Http1Config;
-import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.apache.hc.core5.net.URIAuthority;
 
 /**
  * The way to one HTTP or HTTPS URL. A proxy forwards plain requests, and opens a tunnel for TLS, so it sees nothing of
- * an HTTPS request but its host and port. The caller opens the connection. Immutable.
+ * an HTTPS request but its host and port. A {@link HttpDialer} opens the connection. Immutable.
  */
 public final class HttpRoute {
-    /** Bounds the headers of a response. */
-    public static final Http1Config LIMITS =
-            Http1Config.custom().setMaxHeaderCount(100).setMaxLineLength(8_192).build();
-
     private final URI url;
     private final Optional<ProxyVariable> proxy;
 
@@ -36,17 +30,12 @@ public final class HttpRoute {
         this.proxy = ProxyVariable.of(url, port(), environment);
     }
 
-    /** A connection that is not bound to a socket yet, and that limits the headers of responses. */
-    public static DefaultBHttpClientConnection newConnection() {
-        return new DefaultBHttpClientConnection(LIMITS);
-    }
-
     /** Names the proxy for a message, such as {@code the proxy squid:3128 (HTTPS_PROXY)}; empty if there is none. */
     public Optional<String> proxy() {
         return proxy.map(ProxyVariable::toString);
     }
 
-    /** Whether the caller must {@link #startTls} after connecting. */
+    /** Whether the caller must {@link HttpSocket#startTls} after connecting. */
     public boolean needsTls() {
         return url.getScheme().equalsIgnoreCase("https");
     }
@@ -57,7 +46,7 @@ public final class HttpRoute {
     }
 
     /** The host and port to connect to, unresolved: those of the proxy, or else of the server. */
-    public InetSocketAddress firstHop() throws ProxyException {
+    InetSocketAddress firstHop() throws ProxyException {
         if (proxy.isEmpty()) {
             return InetSocketAddress.createUnresolved(url.getHost(), port());
         }
@@ -66,7 +55,7 @@ public final class HttpRoute {
     }
 
     /** What to report if connecting has failed: a {@link ProxyException} if there is a proxy, or else the cause. */
-    public IOException connectFailure(IOException cause) {
+    IOException connectFailure(IOException cause) {
         if (proxy.isEmpty()) {
             return cause;
         }
@@ -74,7 +63,7 @@ public final class HttpRoute {
     }
 
     /** Whether the {@link #tunnelRequest} must precede the TLS handshake. */
-    public boolean needsTunnel() {
+    boolean needsTunnel() {
         return proxy.isPresent() && needsTls();
     }
 
@@ -91,12 +80,12 @@ public final class HttpRoute {
     }
 
     /** What to report if the request for a tunnel got no response. */
-    public ProxyException tunnelFailure(Throwable cause) {
+    ProxyException tunnelFailure(Throwable cause) {
         return failure("closed the connection, or did not answer in HTTP", cause);
     }
 
     /** Throws unless this status of the proxy's response means that the tunnel is open. */
-    public void checkTunnel(int status) throws ProxyException {
+    void checkTunnel(int status) throws ProxyException {
         if (status / 100 != 2) {
             boolean temporary = status >= 500 || status == 408 || status == 429;
             String problem = status == 407
@@ -113,7 +102,7 @@ public final class HttpRoute {
     }
 
     /** Makes the handshake on a connected socket, and checks that the certificate is for the URL's host. */
-    public Socket startTls(Socket plain, SSLSocketFactory factory) throws IOException {
+    Socket startTls(Socket plain, SSLSocketFactory factory) throws IOException {
         SSLSocket socket = (SSLSocket) factory.createSocket(plain, url.getHost(), port(), true);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");

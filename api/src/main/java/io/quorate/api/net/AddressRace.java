@@ -52,17 +52,8 @@ public final class AddressRace {
      */
     public <C> CompletableFuture<Winner<C>> connect(List<InetSocketAddress> addresses, ConnectAttempt<C> attempt) {
         CompletableFuture<Winner<C>> result = new CompletableFuture<>();
-        connect(addresses, attempt, result);
-        return result;
-    }
-
-    /**
-     * Begins a race that completes a future of the caller. The stages that this future already has run within the
-     * winner's callback, and so before its event loop reads from the connection.
-     */
-    public <C> void connect(
-            List<InetSocketAddress> addresses, ConnectAttempt<C> attempt, CompletableFuture<Winner<C>> result) {
         new Race<>(addresses, attempt, result).start(0);
+        return result;
     }
 
     /** Puts an address last, for example because it has accepted a connection and then has not served it. */

@@ -2,9 +2,10 @@ package io.quorate.api.net;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.Socket;
+import java.nio.channels.SocketChannel;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadFactory;
 
 /**
  * How to connect to one address.
@@ -21,10 +22,25 @@ public interface ConnectAttempt<C> {
      */
     Runnable begin(InetSocketAddress address, CompletableFuture<C> connected);
 
-    /** Connects blocking sockets, each on a thread that ends with the attempt. */
+    /**
+     * Connects blocking sockets that an interrupt closes, each on a thread that ends with the attempt.
+     *
+     * @param timeoutMillis zero for no limit
+     */
     static ConnectAttempt<Socket> ofSocket(int timeoutMillis) {
+        // Once a virtual thread has waited for a socket, Java takes 0.3 s longer to exit, which a short command must
+        // not.
+        ThreadFactory threads = Thread.currentThread().isVirtual()
+                ? Thread.ofVirtual().factory()
+                : Thread.ofPlatform().daemon().name("connect").factory();
         return (address, connected) -> {
-            Socket socket = new Socket(Proxy.NO_PROXY);
+            Socket socket;
+            try {
+                socket = SocketChannel.open().socket();
+            } catch (IOException e) {
+                connected.completeExceptionally(e);
+                return () -> {};
+            }
             Runnable connect = () -> {
                 try {
                     socket.connect(address, timeoutMillis);
@@ -33,9 +49,7 @@ public interface ConnectAttempt<C> {
                     connected.completeExceptionally(e);
                 }
             };
-            Thread thread = new Thread(connect, "connect");
-            thread.setDaemon(true);
-            thread.start();
+            threads.newThread(connect).start();
             return () -> {
                 try {
                     socket.close();

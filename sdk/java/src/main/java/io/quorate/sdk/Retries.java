@@ -1,24 +1,21 @@
 package io.quorate.sdk;
 
 import io.quorate.client.QuorateClient.CheckedRead;
+import io.quorate.client.RetryPolicy;
 import io.quorate.client.RpcConnection;
 import io.quorate.client.RpcErrorException;
 import io.quorate.sdk.QuorateException.Reason;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repeats a call through an outage, until the client's timeout. Each attempt has already failed over between the nodes. Every method throws
+ * Repeats a call and its proof through an outage, by the {@link RetryPolicy} and until the client's timeout. Every method throws
  * {@link QuorateException} when it gives up. Thread-safe.
  */
 final class Retries {
     private static final Logger LOG = LoggerFactory.getLogger(Quorate.class);
-    private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-    private static final long LONGEST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final FailureDiagnosis diagnosis;
     private final Duration timeout;
@@ -50,14 +47,14 @@ final class Retries {
     }
 
     private <T> T run(Effect effect, boolean isRepeatable, CheckedRead<T> attempt) {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        RetryPolicy policy = new RetryPolicy(timeout);
         try {
-            for (long pause = FIRST_PAUSE_NANOS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_NANOS)) {
+            for (int failures = 0; ; failures++) {
                 QuorateException thrown;
                 try {
                     T result = attempt.run();
                     hasSucceeded = true;
-                    if (pause > FIRST_PAUSE_NANOS) {
+                    if (failures > 0) {
                         LOG.info("a call has succeeded after its retries");
                     }
                     return result;
@@ -66,21 +63,17 @@ final class Retries {
                 } catch (QuorateException e) {
                     thrown = e;
                 }
-                // The jitter keeps the clients of one outage from returning together.
-                Duration wait = thrown.retryAfter()
-                        .orElse(Duration.ofNanos(ThreadLocalRandom.current().nextLong(pause / 2, pause)));
                 if (!isWorthWaitingFor(thrown.reason())
                         || (effect.isPossible() && !isRepeatable)
-                        || wait.compareTo(Duration.ofNanos(deadline - System.nanoTime())) >= 0) {
+                        || !policy.pause(thrown.retryAfter())) {
                     throw thrown;
                 }
-                if (pause == FIRST_PAUSE_NANOS) {
+                if (failures == 0) {
                     LOG.warn(
                             "retrying for up to {} s: {}",
                             timeout.toSeconds(),
                             thrown.failure().message());
                 }
-                TimeUnit.NANOSECONDS.sleep(Math.max(wait.toNanos(), pause / 2));
             }
         } catch (InterruptedException e) {
             throw interrupted(e, effect.isPossible());

@@ -46,7 +46,7 @@ class ShortCommandTest {
         public static void main(String[] args) {
             Runtime.getRuntime()
                     .addShutdownHook(new Thread(() -> Thread.getAllStackTraces().keySet().stream()
-                            .filter(thread -> thread.getName().contains("Selector"))
+                            .filter(thread -> thread.getName().matches(".*(Selector|Poller).*"))
                             .forEach(Watched::await)));
             Main.main(args);
         }

@@ -5,10 +5,12 @@ import io.quorate.apps.log.client.LogAnswers.Appended;
 import io.quorate.apps.log.client.LogAnswers.AppendedBatch;
 import io.quorate.chain.module.Encoding;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.RetryPolicy;
 import io.quorate.client.RpcConnection;
 import io.quorate.client.RpcErrorException;
 import io.quorate.protocol.types.Transaction;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -55,32 +57,32 @@ public final class BatchAppender {
      */
     public List<Appended> appendFirst(List<NewEntry> entries)
             throws RpcErrorException, IOException, InterruptedException {
-        List<NewEntry> batch = fitting(log, entries, transactions);
-        long began = System.nanoTime();
-        List<Appended> outcomes;
-        try {
-            outcomes = send(batch);
-        } catch (RpcErrorException | IOException e) {
-            transactions = 1;
-            // The link, a proxy or the node may be unable to take so much.
-            if (batch.size() == fitting(log, entries, 1).size()) {
-                throw e;
-            }
+        RetryPolicy retries = new RetryPolicy(Duration.ZERO);
+        while (true) {
+            List<NewEntry> batch = fitting(log, entries, transactions);
+            long began = System.nanoTime();
             try {
-                return appendFirst(entries);
-            } catch (RpcErrorException | IOException later) {
-                if (RpcConnection.mayHaveRun(e)) {
-                    throw e;
+                List<Appended> outcomes = send(batch);
+                if (outcomes.size() == batch.size()
+                        && batch.size() < entries.size()
+                        && System.nanoTime() - began
+                                < client.connection().timeout().toNanos() / 4) {
+                    transactions = Math.min(MAX_TRANSACTIONS, 2 * transactions);
                 }
-                throw later;
+                return outcomes;
+            } catch (RpcErrorException | IOException e) {
+                // The link, a proxy or the node may be unable to take so much.
+                transactions = 1;
+                boolean canShrink = batch.size() > fitting(log, entries, 1).size();
+                // The refusal of a large batch says nothing about its first entries.
+                if (!canShrink || RpcConnection.mayHaveRun(e)) {
+                    retries.failed(e, true);
+                }
+                if (!canShrink) {
+                    throw retries.giveUp();
+                }
             }
         }
-        if (outcomes.size() == batch.size()
-                && batch.size() < entries.size()
-                && System.nanoTime() - began < client.connection().timeout().toNanos() / 4) {
-            transactions = Math.min(MAX_TRANSACTIONS, 2 * transactions);
-        }
-        return outcomes;
     }
 
     /** The first entries that fit into this many transactions and into one request. There is at least one, and no two have the same id. */

@@ -1,15 +1,12 @@
 package io.quorate.apps.approvals.node.notify;
 
+import io.quorate.api.http.HttpDialer;
 import io.quorate.api.http.HttpRoute;
+import io.quorate.api.http.HttpSocket;
 import io.quorate.api.http.ProxyException;
-import io.quorate.api.net.AddressRace;
-import io.quorate.api.net.ConnectAttempt;
 import io.quorate.api.net.HostResolver;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -20,22 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import javax.crypto.Mac;
 import javax.crypto.SecretKey;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.Header;
-import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.HttpResponse;
-import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
-import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
-import org.apache.hc.core5.http.protocol.HttpCoreContext;
-import org.apache.hc.core5.io.Closer;
 
 /**
  * Makes one attempt to deliver a message. It follows no redirect, and reads no body of a response. Thread-safe.
@@ -45,8 +34,7 @@ public final class WebhookClient {
 
     private final Duration timeout;
     private final Map<String, String> environment;
-    private final HostResolver resolver;
-    private final AddressRace race = new AddressRace();
+    private final HttpDialer dialer;
 
     public WebhookClient() {
         this(TIMEOUT, System.getenv(), HostResolver.SYSTEM);
@@ -54,7 +42,7 @@ public final class WebhookClient {
 
     /** The timeout covers the whole exchange, from the DNS lookup to the headers of the response. */
     WebhookClient(Duration timeout, Map<String, String> environment, HostResolver resolver) {
-        this.resolver = resolver;
+        this.dialer = new HttpDialer(resolver);
         this.environment = environment;
         this.timeout = timeout;
     }
@@ -75,17 +63,10 @@ public final class WebhookClient {
         String through = route.proxy()
                 .map(name -> "; the connection goes through " + name)
                 .orElse("");
-        // A socket's timeouts cover neither the DNS lookup nor an answer that arrives byte by byte. Closing it ends the
-        // thread.
-        CompletableFuture<Boolean> answered = new CompletableFuture<>();
+        CompletableFuture<Boolean> exchange =
+                new CompletableFuture<Boolean>().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
         try {
-            FutureTask<HttpResponse> exchange =
-                    new FutureTask<>(() -> exchange(route, request(route, receiver, id, body), answered));
-            Thread thread = new Thread(exchange, "webhook-exchange");
-            thread.setDaemon(true);
-            thread.start();
-            HttpResponse response = exchange.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            answered.complete(true);
+            HttpResponse response = send(route, request(route, receiver, id, body), exchange);
             return response.getCode() / 100 == 2
                     ? Optional.empty()
                     : Optional.of(DeliveryFailure.ofStatus(
@@ -94,63 +75,31 @@ public final class WebhookClient {
                                     .map(Header::getValue),
                             Instant.now(),
                             through));
-        } catch (ExecutionException | TimeoutException e) {
-            return Optional.of(DeliveryFailure.withoutAnswer(
-                    e.getCause() instanceof ProxyException proxy
-                            ? String.valueOf(proxy.getMessage())
-                            : reason(e) + through));
-        } finally {
-            answered.complete(false);
-        }
-    }
-
-    /** @param answered completes when the caller stops waiting, which closes the socket */
-    private HttpResponse exchange(HttpRoute route, ClassicHttpRequest request, CompletableFuture<Boolean> answered)
-            throws IOException, HttpException, InterruptedException {
-        AddressRace.Winner<Socket> winner = connect(route, answered);
-        Socket socket = winner.connection();
-        var _ = answered.thenAccept(inTime -> {
-            if (!inTime) {
-                race.failed(winner.address());
+        } catch (IOException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
             }
-            Closer.closeQuietly(socket);
-        });
-        if (route.needsTunnel()) {
-            openTunnel(route, socket);
+            if (exchange.isCompletedExceptionally()) {
+                return Optional.of(DeliveryFailure.withoutAnswer(
+                        "it did not answer within " + timeout.toSeconds() + " s" + through));
+            }
+            return Optional.of(DeliveryFailure.withoutAnswer(
+                    e instanceof ProxyException ? String.valueOf(e.getMessage()) : reason(e) + through));
+        } finally {
+            exchange.cancel(false);
         }
-        DefaultBHttpClientConnection http = HttpRoute.newConnection();
-        http.bind(route.needsTls() ? route.startTls(socket, (SSLSocketFactory) SSLSocketFactory.getDefault()) : socket);
-        return new HttpRequestExecutor().execute(request, http, HttpCoreContext.create());
     }
 
-    private AddressRace.Winner<Socket> connect(HttpRoute route, CompletableFuture<Boolean> answered)
+    private HttpResponse send(HttpRoute route, ClassicHttpRequest request, CompletableFuture<Boolean> exchange)
             throws IOException, InterruptedException {
-        InetSocketAddress first = route.firstHop();
-        try {
-            CompletableFuture<AddressRace.Winner<Socket>> connecting =
-                    race.connect(resolver.resolve(first.getHostString(), first.getPort()), ConnectAttempt.ofSocket((int)
-                            timeout.toMillis()));
-            var _ = answered.thenRun(() -> connecting.cancel(false));
-            return connecting.get();
-        } catch (UnknownHostException e) {
-            throw route.connectFailure(e);
-        } catch (ExecutionException e) {
-            throw route.connectFailure(new IOException(e));
+        try (HttpSocket socket = dialer.open(route, exchange)) {
+            if (route.needsTls()) {
+                socket.startTls(route, (SSLSocketFactory) SSLSocketFactory.getDefault());
+            }
+            HttpResponse response = socket.send(request);
+            exchange.complete(true);
+            return response;
         }
-    }
-
-    private static void openTunnel(HttpRoute route, Socket socket) throws ProxyException {
-        ClassicHttpRequest request = route.tunnelRequest();
-        HttpResponse response;
-        try {
-            // The connection is not closed, because the socket becomes the tunnel.
-            DefaultBHttpClientConnection http = HttpRoute.newConnection();
-            http.bind(socket);
-            response = new HttpRequestExecutor().execute(request, http, HttpCoreContext.create());
-        } catch (IOException | HttpException e) {
-            throw route.tunnelFailure(e);
-        }
-        route.checkTunnel(response.getCode());
     }
 
     private static ClassicHttpRequest request(HttpRoute route, Receiver receiver, String id, String body)
@@ -182,12 +131,9 @@ public final class WebhookClient {
     /**
      * The message of an exception may contain the host, or whatever the receiver has sent, so only its type is used.
      */
-    private String reason(Exception failure) {
+    private static String reason(Exception failure) {
         String reason = "the connection broke, or its answer was not HTTP";
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof TimeoutException || cause instanceof SocketTimeoutException) {
-                return "it did not answer within " + timeout.toSeconds() + " s";
-            }
             if (cause instanceof UnknownHostException) {
                 return "its host name could not be resolved";
             }

@@ -15,6 +15,7 @@ import org.apache.hc.core5.http.MessageConstraintException;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
 import org.apache.hc.core5.http.message.MessageSupport;
+import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.io.Closer;
 
 /** A blocking HTTP/1.1 connection. An interrupt closes it. One thread uses it at a time, but any may close it. */
@@ -34,7 +35,11 @@ public final class HttpSocket implements AutoCloseable {
     }
 
     private static DefaultBHttpClientConnection boundTo(Socket socket) throws IOException {
-        DefaultBHttpClientConnection connection = new DefaultBHttpClientConnection(LIMITS);
+        DefaultBHttpClientConnection connection = new DefaultBHttpClientConnection(LIMITS) {
+            /** The library would close the socket after a failed write, and so drop a response that has arrived. */
+            @Override
+            public void close(CloseMode mode) {}
+        };
         connection.bind(socket);
         return connection;
     }

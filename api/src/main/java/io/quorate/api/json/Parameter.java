@@ -2,6 +2,7 @@ package io.quorate.api.json;
 
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
 import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
@@ -17,9 +18,12 @@ public record Parameter(
         String name, JsonSchema jsonSchema, boolean required, Optional<String> fallback, String description) {
     /** The default value; empty if there is none, or it is described in words. */
     public Optional<JsonNode> defaultValue() {
-        return jsonSchema instanceof JsonSchema.IntegerRange
-                ? fallback.filter(text -> text.matches("-?[0-9]{1,18}"))
-                        .map(number -> LongNode.valueOf(Long.parseLong(number)))
+        if (jsonSchema instanceof JsonSchema.IntegerRange) {
+            return fallback.filter(text -> text.matches("-?[0-9]{1,18}"))
+                    .map(number -> LongNode.valueOf(Long.parseLong(number)));
+        }
+        return jsonSchema.equals(JsonSchema.FLAG)
+                ? fallback.map(Boolean::parseBoolean).map(BooleanNode::valueOf)
                 : fallback.map(StringNode::valueOf);
     }
 

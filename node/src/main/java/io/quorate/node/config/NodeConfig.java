@@ -129,7 +129,7 @@ public record NodeConfig(
         SNAPSHOT
     }
 
-    /** Which of Java's compilers run. The launcher reads this setting, because it must choose before Java starts. */
+    /** Which of Java's compilers run. {@link LaunchOptions} reads this setting before the node starts. */
     public enum Compiler {
         /** Only the quick one. */
         QUICK,

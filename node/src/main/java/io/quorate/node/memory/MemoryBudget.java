@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /**
  * The setting {@code --memory}, and the shares into which it is divided (limits.md, Memory).
- * All sizes are in bytes. The launcher repeats the calculation of Java's limits, and a test compares the two.
+ * All sizes are in bytes.
  *
  * @param total all that the process may take, except for the page cache of the state tree's files
  */

@@ -2,8 +2,6 @@ package io.quorate.system.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.node.memory.MachineMemory;
-import io.quorate.node.memory.MemoryBudget;
 import io.quorate.system.support.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +38,7 @@ class LauncherTest {
         Path java = Files.createDirectories(home.resolve("java"));
         Files.writeString(java.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
         Files.createDirectory(java.resolve("bin"));
-        program(java.resolve("bin/java"), "echo \"$@\"");
+        fakeJava("echo \"$@\"");
     }
 
     private void installScript(String name) throws IOException {
@@ -52,6 +50,14 @@ class LauncherTest {
     private static void program(Path file, String line) throws IOException {
         Files.writeString(file, "#!/bin/sh\n" + line + "\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    /** Its first run for a node answers as {@code LaunchOptions} does, and keeps its arguments and environment in a file. */
+    private void fakeJava(String line) throws IOException {
+        program(
+                home.resolve("java/bin/java"),
+                "case $* in *LaunchOptions*) { echo \"$@\"; env; } >${0%/*}/asked;"
+                        + " printf '[quick-compiler]\\n-Xmx3000m\\n'; exit ;; esac\n" + line);
     }
 
     private Programs.Ran launch(String word) throws IOException, InterruptedException {
@@ -91,15 +97,13 @@ class LauncherTest {
     }
 
     @Test
-    void aNodeStartsAtOnceWithTheOptionsInTheFile() throws Exception {
+    void aNodeStartsWithTheOptionsInTheFile() throws Exception {
         Files.writeString(home.resolve("config/jvm.options"), "[server]\n# -Dno\n-Dyes\n[client]\n-Dno\n[all]\n-Dall");
 
         Programs.Ran ran = launch("--alice");
 
         assertThat(ran.err()).isEmpty();
-        assertThat(ran.out())
-                .startsWith("-Dall -Dyes " + options(MemoryBudget.byDefault(MachineMemory.read(), 1)) + " -cp ")
-                .endsWith("io.quorate.dist.Main --alice\n");
+        assertThat(ran.out()).startsWith("-Dall -Dyes -Xmx3000m -cp ").endsWith("io.quorate.dist.Main --alice\n");
     }
 
     /** Java would run the archive's old classes if the new jar also had the same size. */
@@ -156,30 +160,11 @@ class LauncherTest {
     @Test
     void theClassArchiveOfThePackageIsCreatedWithoutANode() throws Exception {
         installScript("class-archive");
-        program(home.resolve("java/bin/java"), "echo \"$@\" >&2");
+        fakeJava("echo \"$@\" >&2");
 
         assertThat(shell("${0%/*}/class-archive").err())
                 .contains("-Xshare:dump", "lib/classes.list")
                 .doesNotContain("Main devnet", "Main node");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "$0 node, true",
-        "$0 --bob, false",
-        "$0 --chain dev --tmp, false",
-        "QUORATE_DEVELOPMENT_KEY=bob $0, false",
-        "$0 --bob --compiler optimizing, true",
-        "$0 --compiler=quick, false",
-        "QUORATE_COMPILER=quick $0, false",
-        "$0 devnet, false"
-    })
-    void theOptimizingCompilerRunsUnlessANodeHasDevelopmentKeysOrChoosesOtherwise(String line, boolean runs)
-            throws Exception {
-        String options = shell(line).out();
-
-        assertThat(options.contains("-XX:Tier4BackEdgeThreshold")).isEqualTo(runs);
-        assertThat(options.contains("-XX:TieredStopAtLevel=1")).isEqualTo(!runs);
     }
 
     @Test
@@ -200,9 +185,7 @@ class LauncherTest {
         program(
                 Files.createDirectory(home.resolve("tools")).resolve("sleep"),
                 "echo waiting >>" + home + "/events; exec /bin/sleep 0.1");
-        program(
-                home.resolve("java/bin/java"),
-                "until [ -s " + home + "/events ]; do :; done; echo ended >>" + home + "/events");
+        fakeJava("until [ -s " + home + "/events ]; do :; done; echo ended >>" + home + "/events");
 
         shell("PATH=" + home + "/tools:$PATH $0 devnet && flock ${0%/*}/.. true");
 
@@ -306,7 +289,7 @@ class LauncherTest {
     @ParameterizedTest
     @CsvSource({"node, 0", "--alice, 0", "signer run, 0", "abci, 0", "signer show, 129", "status, 129"})
     void sighupEndsNeitherTheLauncherNorJavaOfADaemon(String words, int status) throws Exception {
-        program(home.resolve("java/bin/java"), "kill -HUP $LAUNCHER");
+        fakeJava("kill -HUP $LAUNCHER");
 
         Programs.Ran ran = shell("export LAUNCHER=$$; exec env --default-signal=HUP $0 " + words);
 
@@ -324,7 +307,7 @@ class LauncherTest {
 
     /** Runs the launcher with a node's options in all four variables, and returns the arguments and environment of Java. */
     private String inANodesEnvironment(String words) throws IOException, InterruptedException {
-        program(home.resolve("java/bin/java"), "echo \"$@\"; env | grep JAVA_ | grep -v JAVA_HOME");
+        fakeJava("echo \"$@\"; env | grep JAVA_ | grep -v JAVA_HOME");
         return shell("""
                         node='-Xlog:gc -Xms512m -Xmx100m -Dcom.sun.management.jmxremote.port=9010 -javaagent:a.jar -XX:+UseG1GC'
                         export QUORATE_JAVA_OPTS=$node JAVA_TOOL_OPTIONS=$node JDK_JAVA_OPTIONS=$node _JAVA_OPTIONS=$node
@@ -359,7 +342,7 @@ class LauncherTest {
 
     @Test
     void aCommandKeepsALargerHeapAndSystemPropertiesButGetsNoPasswordAsAnArgument() throws Exception {
-        program(home.resolve("java/bin/java"), "echo \"$@\"; echo \"$JAVA_TOOL_OPTIONS\"");
+        fakeJava("echo \"$@\"; echo \"$JAVA_TOOL_OPTIONS\"");
 
         List<String> lines = shell("""
                         export JAVA_TOOL_OPTIONS='-Xlog:gc -Djavax.net.ssl.trustStorePassword="a -Xb" -XX:OnError="c -Dd"'
@@ -383,13 +366,13 @@ class LauncherTest {
 
     @Test
     void theOptionsForANodesMemoryComeBeforeThoseOfTheOperator() throws Exception {
-        assertThat(shell("QUORATE_JAVA_OPTS=-Xmn8m $0 --memory 2GB").out()).contains(options("2GB") + " -Xmn8m -cp ");
+        assertThat(shell("QUORATE_JAVA_OPTS=-Xmn8m $0 --memory 2GB").out()).contains("-Xmx3000m -Xmn8m -cp ");
     }
 
     @Test
     void theOperatorsHeapIsLeftAlone() throws Exception {
         assertThat(shell("QUORATE_JAVA_OPTS=-Xmx40m $0 --memory 2GB").out())
-                .contains(String.join(" ", MemoryBudget.parse("2GB").javaOptions(List.of("-Xmx40m"))) + " -Xmx40m -cp ")
+                .contains(" -Xmx40m -cp ")
                 .doesNotContain("-Xms", "ShrinkHeapInSteps");
     }
 
@@ -404,89 +387,14 @@ class LauncherTest {
     }
 
     @Test
-    void aNodeStartsJavaOnce() throws Exception {
-        program(home.resolve("java/bin/java"), "echo started >&2");
+    void theRunThatReadsANodesSettingsGetsNoneOfItsAgentsAndPorts() throws Exception {
+        inANodesEnvironment("--memory 2GB");
 
-        assertThat(shell("$0").err()).isEqualTo("started\n");
-    }
-
-    @Test
-    void aConfigurationInAPipeIsLeftForTheNode() throws Exception {
-        assertThat(shell("echo 'memory = \"600MB\"' | { $0 --config /dev/stdin && cat; }")
-                        .out())
-                .endsWith("--config /dev/stdin\nmemory = \"600MB\"\n");
-    }
-
-    @Test
-    void noMoreOfAConfigurationIsReadThanTheNodeAccepts() throws Exception {
-        Path file = Files.writeString(home.resolve("node.toml"), "#".repeat(1 << 20) + "\nmemory = '601MB'\n");
-
-        assertThat(shell("$0 --config " + file).out()).contains("-Xmx").doesNotContain(options("601MB"));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"~", "$HOME", "${HOME}"})
-    void aConfigurationIsFoundInTheHomeDirectory(String prefix) throws Exception {
-        Files.writeString(home.resolve("node.toml"), "memory = '601MB'");
-
-        assertThat(shell("HOME=" + home + " $0 '--config=" + prefix + "/node.toml'")
-                        .out())
-                .contains(options("601MB"));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"memory = '2GB", "memory = 2", "memory = ['2GB']", "[memory]"})
-    void withAWrongFileJavaStillStartsSoThatTheNodeReportsIt(String text) throws Exception {
-        Programs.Ran ran = shell("$0 --config " + Files.writeString(home.resolve("node.toml"), text));
-
-        assertThat(ran.out()).contains("-Xmx");
-        assertThat(ran.err()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "512MB",
-                "0900m",
-                "512Mi",
-                "1.5 GB",
-                "1.099gib",
-                "2GiB",
-                "2500MB",
-                "4GB",
-                "5001MB",
-                "64G",
-                "1000GB"
-            })
-    void theLauncherDividesTheMemoryAsTheNodeDoes(String size) throws Exception {
-        assertThat(shell("$0 --memory '" + size + "'").out()).contains(options(size));
-    }
-
-    @Test
-    void theOptionOverridesTheEnvironmentAndThatTheFile() throws Exception {
-        Path file = Files.writeString(
-                home.resolve("node.toml"), "# memory = \"1GB\"\r\nname = \"memory\"\r\n 'memory' = '600MB' # small");
-        String both = "QUORATE_CONFIG=" + file + " QUORATE_MEMORY=700MB $0";
-
-        assertThat(shell("$0 node --config " + file).out()).contains(options("600MB"));
-        assertThat(shell("QUORATE_MEMORY= $0 --config=" + file).out()).contains(options("600MB"));
-        assertThat(shell("QUORATE_CONFIG=" + file + " $0").out()).contains(options("600MB"));
-        assertThat(shell(both).out()).contains(options("700MB"));
-        assertThat(shell(both + " --memory=800MB").out()).contains(options("800MB"));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"much", "1.GB", ".5GB", "1.2.3GB", "1.2345GB", "511MB", "999999999GiB", "a[$(echo)]"})
-    void withAWrongSizeJavaStillStartsSoThatTheNodeReportsIt(String size) throws Exception {
-        assertThat(shell("$0 --memory '" + size + "'").out()).contains(options("512MB"));
-    }
-
-    private static String options(String size) {
-        return options(MemoryBudget.parse(size));
-    }
-
-    private static String options(MemoryBudget memory) {
-        return String.join(" ", memory.javaOptions(List.of()));
+        List<String> asked = Files.readAllLines(home.resolve("java/bin/asked"));
+        assertThat(asked.getFirst()).endsWith("LaunchOptions --memory 2GB").doesNotContain("javaagent");
+        assertThat(asked)
+                .filteredOn(line -> line.contains("javaagent"))
+                .allMatch(line -> line.startsWith("QUORATE_JAVA_OPTS="));
     }
 
     @Test
@@ -498,7 +406,7 @@ class LauncherTest {
 
     @Test
     void argumentsOptionsAndPathsReachJavaUnchanged() throws Exception {
-        program(home.resolve("java/bin/java"), "printf '<%s>' \"$@\"");
+        fakeJava("printf '<%s>' \"$@\"");
         Files.writeString(home.resolve("config/jvm.options"), "[all]\n  -Da=b c \n");
 
         Programs.Ran ran = shell("""
@@ -515,7 +423,7 @@ class LauncherTest {
     @Test
     void aJavaWithoutAReleaseFileIsAskedForItsVersion() throws Exception {
         Files.delete(home.resolve("java/release"));
-        program(home.resolve("java/bin/java"), "echo 'openjdk version \"1.8.0_392\"' >&2");
+        fakeJava("echo 'openjdk version \"1.8.0_392\"' >&2");
 
         assertThat(launch("status").err()).hasLineCount(1).contains("is Java 8, and 25 or newer is needed");
     }
@@ -530,9 +438,7 @@ class LauncherTest {
         shortCommandsGetTheOptionsOfAClient("--version");
         Programs.Ran node = launch("node");
         assertThat(node.err()).isEmpty();
-        assertThat(node.out()).contains("SharedArchiveFile", options(MemoryBudget.byDefault(MachineMemory.read(), 1)));
-        theLauncherDividesTheMemoryAsTheNodeDoes("1.099gib");
-        theOptionOverridesTheEnvironmentAndThatTheFile();
+        assertThat(node.out()).contains("SharedArchiveFile", "-XX:TieredStopAtLevel=1 -Xmx3000m");
         aLimitThatIsTooLowForANodeIsNamed();
         theSourcesAreBuiltIfTheJarIsMissingOrOutdated();
         sighupEndsNeitherTheLauncherNorJavaOfADaemon("node", 0);

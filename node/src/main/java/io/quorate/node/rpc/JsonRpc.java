@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -24,6 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -403,7 +405,8 @@ public final class JsonRpc {
 
     /** Returns the error for the caller of a call that threw, and logs an unexpected exception. */
     public static RpcError internal(Throwable failure) {
-        if (failure instanceof StorageException || failure.getCause() instanceof StorageException) {
+        if (Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(StorageException.class::isInstance)) {
             // The corruption is logged once, not for every request.
             return RpcError.of(
                     ErrorCode.STORAGE_FAILED,

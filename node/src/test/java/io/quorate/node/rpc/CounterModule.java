@@ -12,6 +12,8 @@ import io.quorate.chain.module.Store;
 import io.quorate.chain.module.Table;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,11 +40,18 @@ public final class CounterModule implements ChainModule<Int64Value, StringValue,
         try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(file));
                 InputStream code = module.getResourceAsStream("/" + name)) {
             out.putNextEntry(entry(name));
-            code.transferTo(out);
+            out.write(forJava17(code.readAllBytes()));
             out.putNextEntry(entry("META-INF/services/" + ChainModule.class.getName()));
             out.write(module.getName().getBytes(StandardCharsets.UTF_8));
         }
         return file;
+    }
+
+    /** Tests are compiled for a newer Java than a jar may be, so such a module must do without its features. */
+    private static byte[] forJava17(byte[] code) {
+        ClassFile files = ClassFile.of();
+        return files.transformClass(
+                files.parse(code), ClassTransform.endHandler(built -> built.withVersion(ClassFile.JAVA_17_VERSION, 0)));
     }
 
     /** An entry with a fixed time, so that the jar always has the same hash. */

@@ -8,14 +8,10 @@ import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.Table;
+import io.quorate.node.rpc.CounterModule;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.jar.JarOutputStream;
 import java.util.stream.IntStream;
-import java.util.zip.ZipEntry;
 
 /** A module that misbehaves as its call says. */
 public final class FaultyModule implements ChainModule<Empty, StringValue, Empty, Empty> {
@@ -23,13 +19,7 @@ public final class FaultyModule implements ChainModule<Empty, StringValue, Empty
     private static final Table<Empty> MARKS = Table.of("faulty", "marks", NONE);
 
     static void writeJar(Path file) throws IOException {
-        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file));
-                InputStream code = FaultyModule.class.getResourceAsStream("FaultyModule.class")) {
-            jar.putNextEntry(new ZipEntry(FaultyModule.class.getName().replace('.', '/') + ".class"));
-            code.transferTo(jar);
-            jar.putNextEntry(new ZipEntry("META-INF/services/" + ChainModule.class.getName()));
-            jar.write(FaultyModule.class.getName().getBytes(StandardCharsets.UTF_8));
-        }
+        CounterModule.jar(file, FaultyModule.class);
     }
 
     @Override

@@ -92,11 +92,19 @@ record SimulationShow(
                     .toPrettyString());
         } else {
             pace.ifPresent(done -> done.describe().forEach(terminal::print));
+            harm.ifPresent(done -> done.compareWith(withoutAttack(plan.orElseThrow())));
             harm.ifPresent(done -> Stream.of(Harm.Measure.values())
                     .forEach(measure -> terminal.print(measure.describe(done.of(measure)))));
             text.footer(runResult, narrator.suspects()).forEach(terminal::print);
         }
         return runResult.isGood() ? 0 : 1;
+    }
+
+    private Harm withoutAttack(Plan attack) {
+        Scenario calm = attack.withoutAttack().scenario(scenario.seed());
+        Harm harm = new Harm(calm);
+        var _ = Simulation.run(calm, List.of(harm), modules);
+        return harm;
     }
 
     private boolean needsProgress() {

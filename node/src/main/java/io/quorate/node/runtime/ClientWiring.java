@@ -2,12 +2,12 @@ package io.quorate.node.runtime;
 
 import io.quorate.node.health.HealthMonitor;
 import io.quorate.node.health.Progress;
-import io.quorate.node.runtime.clients.BacklogLimit;
 import io.quorate.node.runtime.clients.BlockCache;
 import io.quorate.node.runtime.clients.ClientBatches;
 import io.quorate.node.runtime.clients.FinalityWaiters;
 import io.quorate.node.runtime.clients.TransactionIntake;
 import io.quorate.node.runtime.core.Published;
+import io.quorate.protocol.mempool.BacklogLimit;
 import io.quorate.protocol.mempool.TransactionFilter;
 import io.quorate.storage.blocks.RocksBlockStore;
 import java.time.InstantSource;
@@ -27,9 +27,7 @@ final class ClientWiring {
         Published published = node.published;
         TransactionFilter filter = execution.filter;
         this.backlog = new BacklogLimit(
-                node.mempool.transactions(),
-                () -> published.snapshot().backlog().longest(),
-                System::nanoTime);
+                node.mempool.transactions(), () -> published.snapshot().backlog(), filter::share, System::nanoTime);
         this.intake = new TransactionIntake(
                 execution.verifier,
                 new ClientBatches(
@@ -37,13 +35,7 @@ final class ClientWiring {
                         events.delayed(ClientBatches.DELAY),
                         () -> published.snapshot().pendingTransactions()),
                 events.executor(),
-                (transaction, queued) -> backlog.check(
-                        queued,
-                        () -> filter.share(transaction)
-                                .filter(share -> !share.lane())
-                                .map(share ->
-                                        queued + published.snapshot().backlog().aheadOf(share, transaction.sender()))
-                                .orElse(0)),
+                backlog::check,
                 filter,
                 InstantSource.system(),
                 () -> health.progress() == Progress.LEFT_BEHIND,

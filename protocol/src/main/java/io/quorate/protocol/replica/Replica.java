@@ -23,6 +23,7 @@ import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Input.Content;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.Verifier;
+import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.mempool.Mempool;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.SigningJournal.Entry;
@@ -614,6 +615,11 @@ public final class Replica implements Ingress.Knowledge {
     /** The oldest transactions of the mempool, in the order of their arrival. */
     public List<Transaction> pending(int limit) {
         return pool.oldest(limit);
+    }
+
+    /** Returns what would go into blocks before a new transaction. */
+    public Backlog backlog() {
+        return pool.backlog();
     }
 
     /** Returns the entries that the journal must keep. This may be called only between two steps. */

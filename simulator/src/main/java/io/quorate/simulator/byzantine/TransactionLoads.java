@@ -22,6 +22,9 @@ final class TransactionLoads {
     private static final int EXPIRED_TRANSACTIONS = 4;
     private static final long EXPIRING_MILLIS = 300;
 
+    /** Too short to start a timer. */
+    private static final Duration CROWDING_LIFETIME = Duration.ofMillis(1_400);
+
     private final AdversaryContext self;
     private final Map<Value, List<Transaction>> reused = new EnumMap<>(Value.class);
     private BlockTime reusedUntil = BlockTime.EPOCH;
@@ -67,6 +70,7 @@ final class TransactionLoads {
             case EXPIRING ->
                 List.of(self.shortTransaction(
                         self.now().plus(Duration.ofMillis(self.random().below(EXPIRING_MILLIS)))));
+            case CROWDING -> times(most, () -> self.shortTransaction(self.now().plus(CROWDING_LIFETIME)));
             case EXPIRED -> times(EXPIRED_TRANSACTIONS, () -> self.shortTransaction(BlockTime.EPOCH));
             case UNSIGNED -> List.of(self.unsignedTransaction(expiry));
             default -> throw new IllegalArgumentException(load + " names no transactions");

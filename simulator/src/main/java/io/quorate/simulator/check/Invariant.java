@@ -90,6 +90,12 @@ public enum Invariant implements CheckedProperty {
     NO_SPURIOUS_TIMEOUT("a view was nullified on a healthy network", false),
     /** Whatever Byzantine validators do, a write that an honest node has accepted is final within the stated bound. */
     TIMELY_FINALITY("an honest transaction takes too long", false),
+    /** No honest validator's view timer is much longer than the slowest step needs, or than that of another. */
+    SHORT_TIMERS("the view timers of honest validators are too long, or differ", false),
+    /** An honest node that is behind gains on the chain. */
+    CATCH_UP("an honest node does not catch up", false),
+    /** A node refuses few writes that the network has room for. */
+    NO_FALSE_OVERLOAD("a node refuses writes without an overload", false),
     /** An honest validator loses reputation only in an epoch in which it has lost a view. */
     REPUTATION("an honest validator loses reputation without a lost view", false),
     /** However many views an honest validator loses, it stays in the set, and keeps a tenth of its weight. */

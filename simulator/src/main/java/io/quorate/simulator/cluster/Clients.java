@@ -88,6 +88,7 @@ final class Clients implements ClientContext {
     private final ModuleClients moduleClients;
     private final StoreReader storeReader;
     private final Writers writers;
+    private final SteadyLoad steadyLoad;
 
     private Round latestLeaderRound = Round.GENESIS;
     private long sentValues;
@@ -114,11 +115,16 @@ final class Clients implements ClientContext {
         }
         this.plugins = modules.plugins();
         this.writers = new Writers(world, this);
+        this.steadyLoad = new SteadyLoad(world);
         this.storeReader = new StoreReader(world, history, SeededRandom.of(scenario.seed(), "reader"));
     }
 
     KeyValueHistory history() {
         return history;
+    }
+
+    SteadyLoad steadyLoad() {
+        return steadyLoad;
     }
 
     /** Starts the clients if the scenario has any load. */
@@ -438,6 +444,7 @@ final class Clients implements ClientContext {
     // ---- events of nodes
 
     void entered(SimulatedNode node, Round round, int leader) {
+        steadyLoad.entered(node, leader);
         if (scenario.clientLoad().demo() && leader == node.validator() && round.isAfter(latestLeaderRound)) {
             latestLeaderRound = round;
             String value = Long.toString(scenario.seed() + sentValues);
@@ -451,6 +458,7 @@ final class Clients implements ClientContext {
         moduleClients.finalized(node, results);
         storeReader.finalized(block.height());
         writers.finalized(node, block);
+        steadyLoad.finalized(node, block);
         if (!block.transactions().isEmpty()) {
             storeClients.forEach(client -> client.finalized(node, results));
         }
@@ -467,6 +475,7 @@ final class Clients implements ClientContext {
     }
 
     void answered(SimulatedNode node, TransactionId transaction, Optional<Rejection> rejection) {
+        steadyLoad.answered(transaction, rejection);
         if (rejection.isPresent()) {
             moduleClients.refused(transaction, rejection.get());
             writers.refused(node, transaction);

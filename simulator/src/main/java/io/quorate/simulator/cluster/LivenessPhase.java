@@ -41,8 +41,7 @@ final class LivenessPhase {
     /**
      * Waits until all honest nodes take part. A node restarts when an epoch gives it a new key, and signs nothing after
      * a start until others have reported its earlier votes. A node that was no validator when it started asks for these
-     * votes when an epoch makes it one. A node with a slow step need only run, because it may never catch up while the
-     * others go on without it (liveness.md, Conditions of the bound).
+     * votes when an epoch makes it one.
      */
     void awaitAllNodes() {
         if (allAreUp()) {
@@ -68,9 +67,7 @@ final class LivenessPhase {
 
     private boolean allAreBackAt(long height) {
         return world.honest().stream()
-                .allMatch(node -> world.blocksReplicaOf(node)
-                        ? node.isRunning()
-                        : node.takesPart() && node.store().height().number() >= height);
+                .allMatch(node -> node.takesPart() && node.store().height().number() >= height);
     }
 
     /** Returns the round in which it has last ceased to wait for a node. */

@@ -154,7 +154,7 @@ final class ReplicaObserver implements Observer {
             List<TransactionResult> results,
             List<Application.Event> events,
             Optional<Certificate> certificate) {
-
+        node.backlogLimit().ifPresent(limit -> limit.finalized(round, block, results, events, certificate));
         if (node.isHonest()) {
             world.checker().finalized(node.validator(), block, results);
             if (node.store().height().equals(block.height())) {

@@ -56,6 +56,15 @@ public interface RunObserver {
     /** A write on the timely network has become final, or its bound has passed. */
     default void wrote(long micros, long boundMicros) {}
 
+    /** The shortest and the longest view timer of the honest validators, now and then during the timed writes of a plan. */
+    default void timed(long shortestMicros, long longestMicros) {}
+
+    /** By how much an honest node is further behind than the time for which it was down explains, at the same moments. */
+    default void lagged(long micros) {}
+
+    /** The steady load of a plan has ended, and this share of it was refused although the network had room for it. */
+    default void refusedNeedlessly(double share) {}
+
     /** A machine entered a round. */
     default void entered(long now, int machine, Round round, int leader) {}
 

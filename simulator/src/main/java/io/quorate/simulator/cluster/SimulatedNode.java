@@ -10,6 +10,7 @@ import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.memory.Killed;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.memory.MemoryDisk;
+import io.quorate.protocol.mempool.BacklogLimit;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.BlockStore.Commit;
@@ -235,6 +236,16 @@ final class SimulatedNode implements CheckedNode {
 
     AnswerCheck answers() {
         return answers;
+    }
+
+    /** Whether it has reached its disk reserve, and so accepts only the transactions of lanes. */
+    boolean hasFullDisk() {
+        return number > 0
+                && number
+                        <= world.scenario()
+                                .onlyTimely()
+                                .map(Fault.OnlyTimely::fullDisks)
+                                .orElse(0);
     }
 
     boolean hasStalledDisk() {
@@ -682,6 +693,11 @@ final class SimulatedNode implements CheckedNode {
     /** A client submits a transaction that is already verified. */
     void submit(Verified<Transaction> transaction) {
         threads.ifPresent(running -> running.submit(transaction));
+    }
+
+    /** Empty while its replica does not run. */
+    Optional<BacklogLimit> backlogLimit() {
+        return threads.map(VirtualThreads::backlog);
     }
 
     private void arm(Timer timer, Duration delay) {

@@ -9,6 +9,8 @@ import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.time.SeededRandom;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -67,9 +69,16 @@ final class TimelyPhase {
     static long computingMicros(Scenario scenario) {
         return scenario.processors()
                 .map(each -> ValidatorKeys.MAX_BLOCK_TRANSACTIONS
-                        * (each.signatureMicros() + VirtualCores.WORK_OF_A_WRITE * each.nanosPerWorkUnit() / 1_000)
+                        * microsPerWrite(scenario)
                         * Math.max(2, each.cores())
                         / each.cores())
+                .orElse(0L);
+    }
+
+    /** The time in which one core verifies and executes a write. */
+    static long microsPerWrite(Scenario scenario) {
+        return scenario.processors()
+                .map(each -> each.signatureMicros() + VirtualCores.WORK_OF_A_WRITE * each.nanosPerWorkUnit() / 1_000)
                 .orElse(0L);
     }
 
@@ -101,22 +110,33 @@ final class TimelyPhase {
                 .map(timely -> world.statistics().views() + timely.views())
                 .orElse(0L);
         Standings standings = new Standings(world);
+        int steadyPerSecond = onlyTimely.map(Fault.OnlyTimely::steadyPerSecond).orElse(0);
+        long loadEnds = world.queue().now() + (steadyPerSecond > 0 ? SteadyLoad.DURATION_MICROS : 0);
+        world.clients().steadyLoad().start(steadyPerSecond);
         if (onlyTimely.isEmpty()) {
             bound.inheritTimers();
+        } else {
+            new PaceCheck(world, bound).start();
         }
         for (int writes = 0;
                 (writes < minWrites
                                 || world.statistics().views() < lastView
                                 || restartsLeft > 0
+                                || world.queue().now() < loadEnds
                                 || (sabotaged && standings.epochsBegun() <= SABOTAGED_EPOCHS))
                         && !world.hasSeenEnough();
                 writes++) {
             liveness.awaitAllNodes();
             pause(lastView);
-            write(random.pick(world.honest()), standings);
+            write(
+                    random.pick(world.honest().stream()
+                            .filter(node -> !node.hasFullDisk())
+                            .toList()),
+                    standings);
             standings.check();
             checkViews();
         }
+        world.clients().steadyLoad().check();
     }
 
     /** On such a network views fail while the timers grow, so their number says nothing about the stand-ins. */
@@ -184,25 +204,26 @@ final class TimelyPhase {
     }
 
     private void restartAnother(SimulatedNode writer) {
-        SimulatedNode node = random.pick(
-                world.honest().stream().filter(other -> !other.equals(writer)).toList());
+        List<SimulatedNode> others =
+                world.honest().stream().filter(other -> !other.equals(writer)).toList();
+        // A node with a slow step has the most trouble to catch up.
+        List<SimulatedNode> slow =
+                others.stream().filter(world::blocksReplicaOf).toList();
+        SimulatedNode node = random.pick(slow.isEmpty() ? others : slow);
         long at = world.queue().now() + random.below(RESTART_SPREAD_MICROS);
-        world.queue().at(at, () -> node.kill(false, WriteBound.DOWNTIME, "is restarted"));
-        restartedBy = at + 1_000 * WriteBound.DOWNTIME.toMillis() + 1;
+        world.queue().at(at, () -> node.kill(false, Duration.ofMillis(scenario.downMillis()), "is restarted"));
+        restartedBy = at + 1_000 * scenario.downMillis() + 1;
     }
 
-    /** Waits until a write is final on a node, or on any if that node is too slow to follow. Returns the bound if that is exceeded. */
+    /** Waits until a write is final on a node. Returns the bound if that is exceeded. */
     private Optional<String> awaitBound(TransactionId write, SimulatedNode node) {
         long begin = world.queue().now();
-        BooleanSupplier isFinal = world.blocksReplicaOf(node)
-                ? () -> world.checker().isFinal(write)
-                : () -> node.store().locate(write).isPresent();
-        bound.allowForLag();
+        BooleanSupplier isFinal = () -> node.store().locate(write).isPresent();
         long allowed = 0;
         while (allowed < bound.micros() && !isFinal.getAsBoolean()) {
             allowed = bound.micros();
             runUntil(begin + allowed, isFinal);
-            if (restartsLeft < scenario.restarts()) {
+            if (restartsLeft < scenario.restarts() && scenario.slowStep().isPresent()) {
                 bound.inheritTimers();
             }
         }

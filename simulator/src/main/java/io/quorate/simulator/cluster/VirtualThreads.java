@@ -8,6 +8,7 @@ import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.limits.Scheduler;
 import io.quorate.protocol.limits.Slice;
+import io.quorate.protocol.mempool.BacklogLimit;
 import io.quorate.protocol.mempool.TransactionFilter;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.replica.Replica;
@@ -39,6 +40,7 @@ final class VirtualThreads {
     private final Replica replica;
     private final VirtualCores cores;
     private final TransactionFilter filter;
+    private final BacklogLimit backlog;
     private final PeerLimits limits;
     private final Inbox inbox;
     private final VerificationQueues queues;
@@ -100,9 +102,14 @@ final class VirtualThreads {
         this.node = node;
         this.replica = replica;
         this.cores = node.cores();
-        this.filter =
-                new TransactionFilter(new GuardedApplication(cores.charging(world.application())), node.history());
+        this.filter = new TransactionFilter(
+                new GuardedApplication(cores.charging(world.application())), node.history(), node::hasFullDisk);
         this.limits = ports.limits();
+        this.backlog = new BacklogLimit(
+                World.MEMPOOL.transactions(),
+                replica::backlog,
+                filter::share,
+                () -> 1_000 * world.queue().now());
         this.inbox = new Inbox(ports.limits().tree());
         this.queues = new VerificationQueues(
                 new Ingress(verifier, node.keys().key()::equals, replica, filter),
@@ -122,6 +129,10 @@ final class VirtualThreads {
 
     VerificationQueues queues() {
         return queues;
+    }
+
+    BacklogLimit backlog() {
+        return backlog;
     }
 
     /** A message arrives. */
@@ -149,6 +160,7 @@ final class VirtualThreads {
         Transaction transaction = verified.value();
         Optional<Rejection> rejection = filter.checkInclusion(
                         transaction, node.clock().at(world.queue().now()))
+                .or(() -> backlog.check(transaction, 0))
                 .or(() -> filter.checkAdmission(transaction));
         if (rejection.isPresent()) {
             world.clients().answered(node, transaction.id(), rejection);

@@ -419,6 +419,7 @@ final class World implements NodeRoles, CheckedCluster {
         return scenario.faulty().isEmpty()
                 && scenario.slowStep().isEmpty()
                 && scenario.restarts() == 0
+                && machines.stream().noneMatch(SimulatedNode::hasFullDisk)
                 && honest().size() == machines.size()
                 && slowestPathMicros() + diameter() * sendingMicros()
                         <= 1_000 * scenario.chain().deltaMillis() / 4;

@@ -1,24 +1,24 @@
 package io.quorate.simulator.cluster;
 
 import io.quorate.protocol.replica.ReplicaSnapshot;
-import java.time.Duration;
-import java.util.LongSummaryStatistics;
 import java.util.stream.LongStream;
 
-/** The time within which a write must be final: guarantees.md, The bound on writes. */
+/** The time within which a write must be final (guarantees.md, The bound on writes), and what else follows from the slowest step. */
 final class WriteBound {
-    /** The time for which a restarted node is down. Its start takes as long again. */
-    static final Duration DOWNTIME = Duration.ofSeconds(1);
-
     /** For the view in which a write arrives, for its own view, and for a further one that makes it final. */
     private static final long DELTAS_WITHOUT_FAULTS = 6;
 
     private static final long DELTAS_PER_VALIDATOR = 20;
     private static final long STEPS_PER_VALIDATOR = 8;
 
+    /** A view has up to six steps, and a timer that was too short for them has doubled. */
+    private static final long STEPS_PER_TIMER = 12;
+
+    /** The timer that is twice the shortest, which one lost view of an honest leader can cause. */
+    private static final long DELTAS_PER_TIMER = 12;
+
     private final World world;
     private long inheritedTimerMicros;
-    private long lagMicros;
 
     WriteBound(World world) {
         this.world = world;
@@ -33,22 +33,6 @@ final class WriteBound {
                 .forEach(timer -> inheritedTimerMicros = Math.max(inheritedTimerMicros, 1_000 * timer.toMillis()));
     }
 
-    /** A validator with a slow step falls behind while its vote is not needed. Its catching up then counts as a step. */
-    void allowForLag() {
-        LongSummaryStatistics heads = world.honest().stream()
-                .mapToLong(node -> node.store()
-                        .head()
-                        .orElseThrow()
-                        .block()
-                        .header()
-                        .time()
-                        .millis())
-                .summaryStatistics();
-        lagMicros = world.honest().stream().anyMatch(world::blocksReplicaOf)
-                ? 1_000 * (heads.getMax() - heads.getMin())
-                : 0;
-    }
-
     long micros() {
         long delta = 1_000 * world.scenario().chain().deltaMillis();
         long sending = world.diameter() * world.sendingMicros();
@@ -56,18 +40,36 @@ final class WriteBound {
             // Each of the three views may send a full block.
             return DELTAS_WITHOUT_FAULTS * delta + 3 * sending;
         }
-        long slowestStep = LongStream.of(
-                        world.slowestPathMicros() + sending,
-                        lagMicros,
+        long inherited = inheritedTimerMicros > DELTAS_WITHOUT_FAULTS * delta ? inheritedTimerMicros / 2 : 0;
+        // A restart is the time for which the node is down, and as long again for its start.
+        long step = Math.max(
+                slowestStepMicros(),
+                Math.max(inherited, 2_000 * world.scenario().downMillis()));
+        return world.scenario().nodes() * (DELTAS_PER_VALIDATOR * delta + STEPS_PER_VALIDATOR * step);
+    }
+
+    /** The longest view timer that an honest validator may have. */
+    long timerMicros() {
+        return Math.max(
+                DELTAS_PER_TIMER * 1_000 * world.scenario().chain().deltaMillis(),
+                STEPS_PER_TIMER * slowestStepMicros());
+    }
+
+    /** The time for which an honest node may lack a final block: the share of one validator in the bound. */
+    long lagMicros() {
+        return DELTAS_PER_VALIDATOR * 1_000 * world.scenario().chain().deltaMillis()
+                + STEPS_PER_VALIDATOR * slowestStepMicros();
+    }
+
+    private long slowestStepMicros() {
+        return LongStream.of(
+                        world.slowestPathMicros() + world.diameter() * world.sendingMicros(),
                         TimelyPhase.computingMicros(world.scenario()),
                         world.scenario()
                                 .slowStep()
                                 .map(slow -> 1_000 * slow.millis())
-                                .orElse(0L),
-                        world.scenario().restarts() > 0 ? 2_000 * DOWNTIME.toMillis() : 0,
-                        inheritedTimerMicros > DELTAS_WITHOUT_FAULTS * delta ? inheritedTimerMicros / 2 : 0)
+                                .orElse(0L))
                 .max()
                 .orElseThrow();
-        return world.scenario().nodes() * (DELTAS_PER_VALIDATOR * delta + STEPS_PER_VALIDATOR * slowestStep);
     }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -30,24 +31,30 @@ public final class AttackSearch {
     private static final double NEW_PLANS = 0.3;
     private static final int FURTHER_SEEDS = 4;
     private static final int SEEDS_PER_STEP = 3;
+    private static final int MAX_CONTROLS = 1_000;
 
     /** The share of a plan's score that each of its rules must contribute. */
     private static final double PRICE_OF_A_RULE = 0.01;
 
-    /** A check fails when the time for a write runs out. The other measures only lead there. */
+    /** The measures that no check limits only lead to the others. */
     private static final List<Harm.Measure> PURSUED = List.of(
             Harm.Measure.WRITE,
             Harm.Measure.WRITE,
-            Harm.Measure.WRITE,
             Harm.Measure.LOST_VIEWS,
             Harm.Measure.LOST_VIEWS,
+            Harm.Measure.TIMER,
+            Harm.Measure.TIMER,
+            Harm.Measure.DRIFT,
             Harm.Measure.LAG,
+            Harm.Measure.REFUSALS,
             Harm.Measure.COST);
 
     private final SeededRandom random;
     private final RandomPlans plans;
     private final BiFunction<Scenario, RunObserver, Optional<Violation>> run;
     private final Map<PlanSetting, Long> fixed;
+
+    private final Map<String, Harm> controls = new ConcurrentSkipListMap<>();
 
     // guarded by this
     private final Map<Harm.Measure, List<Scored>> best = new EnumMap<>(Harm.Measure.class);
@@ -106,9 +113,28 @@ public final class AttackSearch {
         Harm harm = new Harm(scenario, true);
         Optional<Violation> violation = run.apply(scenario, harm);
         if (violation.isEmpty()) {
+            if (!harm.hasSlowStep() && !harm.hasSteadyLoad()) {
+                harm.compareWith(control(next));
+            }
             keep(next, harm);
         }
         return violation.map(first -> confirm(shrink(new Failure(next.plan(), next.seed(), first))));
+    }
+
+    /** Most plans have the settings of an earlier one, and share its run without the attack. */
+    private Harm control(Trial tried) {
+        Plan calm = tried.plan().withoutAttack();
+        Optional<Harm> known = Optional.ofNullable(controls.get(calm.toString()));
+        return known.orElseGet(() -> {
+            Scenario scenario = calm.scenario(tried.seed());
+            Harm harm = new Harm(scenario, true);
+            var _ = run.apply(scenario, harm);
+            if (controls.size() >= MAX_CONTROLS) {
+                controls.clear();
+            }
+            controls.put(calm.toString(), harm);
+            return harm;
+        });
     }
 
     private synchronized Trial draw() {
@@ -144,6 +170,9 @@ public final class AttackSearch {
             if (measure != Harm.Measure.WRITE && harm.hasSlowStep()) {
                 // A slow step loses views and makes nodes lag by itself, and would displace every plan that does so by
                 // its rules.
+                continue;
+            }
+            if (harm.of(measure) == 0 && measure != Harm.Measure.WRITE) {
                 continue;
             }
             List<Scored> kept = best.computeIfAbsent(measure, first -> new ArrayList<>());

@@ -1,6 +1,7 @@
 package io.quorate.simulator.fleet;
 
 import io.quorate.simulator.module.SimulationPlugin;
+import io.quorate.simulator.plan.PlanSetting;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.ChainSettings;
@@ -55,7 +56,10 @@ public final class RandomMix {
     public static Scenario of(long seed, long views, List<SimulationPlugin> plugins) {
         SeededRandom random = SeededRandom.of(seed, "plans");
         if (random.happens(0.2)) {
-            return new RandomPlans(random).plan().scenario(seed);
+            return new RandomPlans(random)
+                    .plan()
+                    .with(PlanSetting.STEADY_PER_SECOND, 0)
+                    .scenario(seed);
         }
         Scenario scenario = RandomUplinks.addTo(RandomRepairFaults.addTo(ofFamily(seed, views, plugins)));
         List<Fault> faults = new ArrayList<>(scenario.faults());

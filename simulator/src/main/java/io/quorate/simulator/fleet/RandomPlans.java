@@ -23,6 +23,9 @@ final class RandomPlans {
     /** The chance of each kind of slow step. */
     private static final double SLOW_STEP = 0.08;
 
+    /** Most of its samples are those of ordinary disks. */
+    private static final double SLOW_SYNC = 0.2;
+
     private static final List<Integer> COUNTS = List.of(1, 1, 1, 1, 2, 3, 8, 40);
     private static final List<Long> WAITS_MILLIS = List.of(5L, 70L, 200L, 450L, 700L, 1_100L, 1_600L, 3_000L);
 
@@ -50,7 +53,8 @@ final class RandomPlans {
     Plan plan() {
         Plan plan = Plan.parse("").withRules(rules());
         for (PlanSetting setting : PlanSetting.values()) {
-            if (setting.slowStep().isEmpty() || random.happens(SLOW_STEP)) {
+            if (setting.slowStep().isEmpty()
+                    || random.happens(setting == PlanSetting.SYNC_MS ? SLOW_SYNC : SLOW_STEP)) {
                 plan = plan.with(setting, random.pick(setting.samples()));
             }
         }

@@ -34,9 +34,11 @@ public record Plan(Map<PlanSetting, Long> settings, List<BehaviorKind> behaviors
     /** After this many views all validators sign, and know who is silent. */
     private static final long SETTLING_VIEWS = 10;
 
-    private static final int VIEWS_PER_VALIDATOR = 4;
     private static final long LEAST_STAKE = 100;
     private static final long STEPS_PER_VIEW = 6;
+
+    /** No simulated validator of a plan has a snapshot to offer. */
+    private static final Rule HARMLESS = Rule.parse("withhold snapshot");
 
     /** Copies the collections. */
     public Plan {
@@ -110,6 +112,11 @@ public record Plan(Map<PlanSetting, Long> settings, List<BehaviorKind> behaviors
         return new Plan(settings, behaviors, others);
     }
 
+    /** Returns the same plan with as many attackers, who behave honestly. */
+    public Plan withoutAttack() {
+        return rules.isEmpty() && behaviors.isEmpty() ? this : new Plan(settings, List.of(), List.of(HARMLESS));
+    }
+
     /** Returns the run of this plan with a seed, which decides the order of the leaders and every random choice. */
     public Scenario scenario(long seed) {
         int validators = (int) get(PlanSetting.VALIDATORS);
@@ -125,7 +132,11 @@ public record Plan(Map<PlanSetting, Long> settings, List<BehaviorKind> behaviors
                         * get(PlanSetting.UPLINK_PERCENT)
                         / (100_000 * DELTA_MILLIS);
         List<Fault> faults = new ArrayList<>(List.of(
-                new Fault.OnlyTimely(VIEWS_PER_VALIDATOR * validators, get(PlanSetting.PAUSE_MS)),
+                new Fault.OnlyTimely(
+                        (int) get(PlanSetting.TURNS) * validators,
+                        get(PlanSetting.PAUSE_MS),
+                        (int) get(PlanSetting.STEADY_PER_SECOND),
+                        (int) get(PlanSetting.FULL_DISKS)),
                 new Fault.Uplinks(List.of((int) megabits)),
                 new Fault.Processors(
                         (int) get(PlanSetting.CORES), get(PlanSetting.SIGNATURE_MICROS), get(PlanSetting.WORK_NANOS)),
@@ -133,7 +144,7 @@ public record Plan(Map<PlanSetting, Long> settings, List<BehaviorKind> behaviors
         rules.forEach(rule -> faults.add(new Fault.Move(rule.toString())));
         faults.addAll(slowSteps(settings));
         if (get(PlanSetting.RESTARTS) > 0) {
-            faults.add(new Fault.Restarts((int) get(PlanSetting.RESTARTS)));
+            faults.add(new Fault.Restarts((int) get(PlanSetting.RESTARTS), get(PlanSetting.DOWN_MS)));
         }
         if (sentries > 0) {
             faults.add(behindSentries(validators, sentries));

@@ -26,13 +26,26 @@ public enum PlanSetting {
     BLOCK_INTERVAL_MS("The block interval is %d ms.", 100, 60_000, List.of(1_000L, 10_000L)),
     EPOCH_MS("An epoch lasts %d ms.", 1_000, 3_600_000, List.of(3_600_000L, 3_000L, 10_000L)),
     WRITES_PER_SECOND("Clients submit %d transactions a second.", 0, 100, List.of(0L, 1L, 10L)),
+    STEADY_PER_SECOND(
+            "One member writes up to %d values a second during the first 20 s of the timed writes.",
+            0, 2_000, List.of(0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 700L, 2_000L)),
+    TURNS("These go on for %d turns of each validator.", 1, 1_000, List.of(4L, 4L, 4L, 12L)),
     PAUSE_MS(
             "One more client waits up to %d ms between its writes, which are timed.",
-            1, 60_000, List.of(250L, 2_000L, 10_000L, 30_000L)),
+            1, 60_000, List.of(250L, 2_000L, 7_000L, 10_000L, 30_000L)),
     RESTARTS("During %d of them, an honest node is restarted.", 0, 100, List.of(0L, 0L, 0L, 3L)),
+    DOWN_MS("A restarted node is down for %d ms.", 1_000, 20_000, List.of(1_000L, 1_000L, 5_000L)),
+    FULL_DISKS(
+            "The disks of %d honest validators are so full that they refuse ordinary transactions.",
+            0, 1, List.of(0L, 0L, 0L, 0L, 1L)),
     FETCH_MS("A block that has to be fetched or relayed takes %d ms.", Fault.Step.FETCH),
     EXECUTION_MS("An honest node takes %d ms to execute a block with transactions.", Fault.Step.EXECUTION),
-    SYNC_MS("One honest validator takes %d ms to sync its journal.", Fault.Step.SYNC),
+    SYNC_MS(
+            "One honest validator takes %d ms to sync its journal.",
+            0,
+            20_000,
+            List.of(0L, 2L, 20L, 50L, 50L, 200L, 200L, 1_000L, 3_000L, 5_000L, 20_000L),
+            Optional.of(Fault.Step.SYNC)),
     SIGNING_MS("One honest validator takes %d ms to sign.", Fault.Step.SIGNATURE);
 
     private final String description;

@@ -30,6 +30,7 @@ public enum Value {
     COSTLY("transactions of nearly the greatest work"),
     OVERSIZED("as many transactions as any chain allows"),
     EXPIRING("a transaction that expires at once"),
+    CROWDING("as many transactions as fit, which expire within a few seconds"),
     EXPIRED("expired transactions"),
     UNSIGNED("a transaction with an invalid signature");
 

@@ -163,8 +163,10 @@ public sealed interface Fault {
      *
      * @param views for how many views it writes
      * @param pauseMillis the longest pause between two writes
+     * @param steadyPerSecond the rate at which another member writes meanwhile
+     * @param fullDisks so many nodes, from node 1 on, have reached their disk reserve
      */
-    record OnlyTimely(int views, long pauseMillis) implements Fault {
+    record OnlyTimely(int views, long pauseMillis, int steadyPerSecond, int fullDisks) implements Fault {
         @Override
         public long startMillis() {
             return 0;
@@ -197,7 +199,7 @@ public sealed interface Fault {
     }
 
     /** An honest node is killed and started again during each of so many timed writes. */
-    record Restarts(int count) implements Fault {
+    record Restarts(int count, long downMillis) implements Fault {
         @Override
         public long startMillis() {
             return 0;

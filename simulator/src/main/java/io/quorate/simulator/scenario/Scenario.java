@@ -150,6 +150,11 @@ public record Scenario(
         return fault(Fault.Restarts.class).map(Fault.Restarts::count).orElse(0);
     }
 
+    /** The time for which a node is down in each of those restarts. */
+    public long downMillis() {
+        return fault(Fault.Restarts.class).map(Fault.Restarts::downMillis).orElse(0L);
+    }
+
     /** The stand-ins for heuristics; empty if the nodes run their own. */
     public Optional<Fault.StandIns> standIns() {
         return fault(Fault.StandIns.class);

@@ -1,7 +1,7 @@
 package io.quorate.node.rpc.methods;
 
 import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
-import io.quorate.node.runtime.clients.TransactionIntake;
+import io.quorate.protocol.mempool.BacklogLimit;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
@@ -249,8 +249,7 @@ final class GroupCommit {
      * sent again, since a signature for each would multiply the load that an overloaded node has just refused.
      */
     static boolean hasFailed(Completion completion) {
-        return (completion instanceof Completion.Rejected refused
-                        && !TransactionIntake.isForLackOfRoom(refused.rejection()))
+        return (completion instanceof Completion.Rejected refused && !BacklogLimit.isForLackOfRoom(refused.rejection()))
                 || failedOperation(completion).isPresent();
     }
 

@@ -42,9 +42,6 @@ public final class TransactionIntake implements Observer {
             "this node is left behind, and would not see the transaction become final: use another node; "
                     + "quorate diagnose says how to fix this one");
 
-    private static final List<String> NO_ROOM = List.of(
-            RejectionCode.MEMPOOL_FULL.name(), RejectionCode.TOO_MANY_PENDING.name(), RejectionCode.OVERLOADED.name());
-
     private final Verifier verifier;
     private final ClientBatches batches;
     private final Executor executor;
@@ -90,11 +87,6 @@ public final class TransactionIntake implements Observer {
         this.clock = clock;
         this.leftBehind = leftBehind;
         this.done = done;
-    }
-
-    /** Returns whether the node has refused a transaction because it has no room now, whatever its operations are. */
-    public static boolean isForLackOfRoom(Rejection rejection) {
-        return NO_ROOM.contains(rejection.code());
     }
 
     /**

@@ -15,6 +15,7 @@ import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.VerifiedTransactions;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.mempool.BacklogLimit;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.scheduling.Inbox;
 import io.quorate.protocol.types.BlockTime;

@@ -7,7 +7,7 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.rpc.FakeNode;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcHarness;
-import io.quorate.node.runtime.clients.BacklogLimit;
+import io.quorate.protocol.mempool.BacklogLimit;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.replica.Lag;
 import io.quorate.protocol.types.Rejection;

@@ -1,21 +1,23 @@
-package io.quorate.node.runtime.clients;
+package io.quorate.protocol.mempool;
 
-import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.port.Application.Event;
+import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.IntSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Limits what waits before a client's transaction to what becomes final in two seconds (consensus.md, Overload). A longer queue would only
@@ -39,13 +41,17 @@ public final class BacklogLimit implements Observer {
     /** A backlog is long from this weight on, and the limit is never lower. */
     static final int MIN_LIMIT = 1_000;
 
+    private static final List<String> NO_ROOM = List.of(
+            RejectionCode.MEMPOOL_FULL.name(), RejectionCode.TOO_MANY_PENDING.name(), RejectionCode.OVERLOADED.name());
+
     private static final Duration TARGET_WAIT = Duration.ofSeconds(2);
     private static final Duration MEASUREMENT_WINDOW = Duration.ofSeconds(1);
     /** A longer gap between two blocks restarts the measurement. */
     private static final Duration MAX_GAP = Duration.ofSeconds(3);
 
     private final int capacity;
-    private final IntSupplier pending;
+    private final Supplier<Backlog> backlog;
+    private final Function<Transaction, Optional<Share>> shares;
     private final LongSupplier nanos;
     private final LongAdder refusals = new LongAdder();
 
@@ -63,12 +69,17 @@ public final class BacklogLimit implements Observer {
      * Creates the limit of an idle network.
      *
      * @param capacity how many transactions the mempool holds
-     * @param pending returns the most of the mempool that would come before a new transaction
+     * @param shares returns whose share a transaction counts against
      * @param nanos a monotonic clock
      */
-    public BacklogLimit(int capacity, IntSupplier pending, LongSupplier nanos) {
+    public BacklogLimit(
+            int capacity,
+            Supplier<Backlog> backlog,
+            Function<Transaction, Optional<Share>> shares,
+            LongSupplier nanos) {
         this.capacity = capacity;
-        this.pending = pending;
+        this.backlog = backlog;
+        this.shares = shares;
         this.nanos = nanos;
         this.measuredSince = nanos.getAsLong();
         this.lastBlockAt = measuredSince;
@@ -79,19 +90,36 @@ public final class BacklogLimit implements Observer {
      * Refuses a new transaction that would wait too long. One member's backlog does not keep another's transactions out.
      *
      * @param queued how much would come before it on its way to the mempool
-     * @param ahead how much would come before it in all; asked only if any sender would wait too long
      */
-    public Optional<Rejection> check(int queued, IntSupplier ahead) {
-        int longest = queued + pending.getAsInt();
+    public Optional<Rejection> check(Transaction transaction, int queued) {
+        Backlog pending = backlog.get();
+        int longest = queued + pending.longest();
         if (longest < MIN_LIMIT) {
             return Optional.empty();
         }
         int allowed = isBurstOver() ? limit : capacity;
-        if (longest < allowed || ahead.getAsInt() < allowed) {
+        if (longest < allowed || aheadOf(transaction, queued, pending) < allowed) {
             return Optional.empty();
         }
         refusals.increment();
         return Optional.of(nanos.getAsLong() - lastBlockAt > MAX_GAP.toNanos() ? STUCK : FULL);
+    }
+
+    private int aheadOf(Transaction transaction, int queued, Backlog pending) {
+        return shares.apply(transaction)
+                .filter(share -> !share.lane())
+                .map(share -> queued + pending.aheadOf(share, transaction.sender()))
+                .orElse(0);
+    }
+
+    /** Returns whether a refusal is one of this limit. */
+    public static boolean isRefusal(Rejection rejection) {
+        return rejection.equals(FULL) || rejection.equals(STUCK);
+    }
+
+    /** Returns whether the node has refused a transaction because it has no room now, whatever its operations are. */
+    public static boolean isForLackOfRoom(Rejection rejection) {
+        return NO_ROOM.contains(rejection.code());
     }
 
     /** Returns how many transactions of clients this limit or the mempool has refused for a long backlog. */
@@ -102,7 +130,8 @@ public final class BacklogLimit implements Observer {
     @Override
     public void submitted(TransactionId id, Optional<Rejection> rejection) {
         // A full lane has the same codes, and is no overload.
-        if (rejection.filter(TransactionIntake::isForLackOfRoom).isPresent() && pending.getAsInt() >= MIN_LIMIT) {
+        if (rejection.filter(BacklogLimit::isForLackOfRoom).isPresent()
+                && backlog.get().longest() >= MIN_LIMIT) {
             refusals.increment();
         }
     }

@@ -1,4 +1,4 @@
-package io.quorate.node.runtime.clients;
+package io.quorate.protocol.mempool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.node.EmptyBlocks;
-import io.quorate.protocol.mempool.Backlog;
+import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
@@ -18,7 +18,9 @@ import io.quorate.protocol.types.Transaction;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -26,13 +28,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** consensus.md, Overload. */
-class BacklogTest {
+class BacklogLimitTest {
     private static final int CAPACITY = 10_000;
     private static final Transaction SMALL = transaction(1);
 
+    private Share share = new Share("acme", Share.Kind.GENERAL);
     private final AtomicInteger pending = new AtomicInteger();
     private final AtomicLong nanos = new AtomicLong(Duration.ofDays(1).toNanos());
-    private final BacklogLimit backlog = new BacklogLimit(CAPACITY, pending::get, nanos::get);
+    private final BacklogLimit backlog =
+            new BacklogLimit(CAPACITY, this::pendingOfAcme, _ -> Optional.of(share), nanos::get);
+
+    private Backlog pendingOfAcme() {
+        Backlog.Member acme = new Backlog.Member(pending.get(), new TreeMap<>(Map.of(SMALL.sender(), pending.get())));
+        return Backlog.of(new TreeMap<>(Map.of("acme", acme)));
+    }
 
     private static Transaction transaction(int bytes) {
         return new Transaction.Draft(
@@ -77,7 +86,7 @@ class BacklogTest {
 
     private boolean isFullWith(int waiting) {
         pending.set(waiting);
-        return backlog.check(0, () -> waiting).isPresent();
+        return backlog.check(SMALL, 0).isPresent();
     }
 
     @Test
@@ -119,13 +128,15 @@ class BacklogTest {
         blocks(30, 150, 5_000);
         pending.set(0);
 
-        assertThat(backlog.check(3_000, () -> 3_000)).isPresent();
+        assertThat(backlog.check(SMALL, 3_000)).isPresent();
     }
 
     @Test
     void aSenderWithFewTransactionsAheadIsNotLimitedByAnothersBacklog() {
         blocks(30, 1, 5_000);
-        assertThat(backlog.check(0, () -> 2)).isEmpty();
+        share = new Share("other", share.kind());
+
+        assertThat(backlog.check(SMALL, 0)).isEmpty();
     }
 
     @Test
@@ -156,15 +167,13 @@ class BacklogTest {
     @Test
     void clientsAreSentToAnotherNodeOnlyWhileNothingBecomesFinal() {
         blocks(39, 1, 5_000);
-        assertThat(backlog.check(0, () -> 5_000).orElseThrow().retryAfter()).isPresent();
+        assertThat(backlog.check(SMALL, 0).orElseThrow().retryAfter()).isPresent();
 
         nanos.addAndGet(Duration.ofMillis(2_900).toNanos());
-        assertThat(backlog.check(CAPACITY, () -> CAPACITY).orElseThrow().retryAfter())
-                .isPresent();
+        assertThat(backlog.check(SMALL, CAPACITY).orElseThrow().retryAfter()).isPresent();
 
         nanos.addAndGet(Duration.ofMillis(200).toNanos());
-        assertThat(backlog.check(CAPACITY, () -> CAPACITY).orElseThrow().retryAfter())
-                .isEmpty();
+        assertThat(backlog.check(SMALL, CAPACITY).orElseThrow().retryAfter()).isEmpty();
     }
 
     @Test

@@ -185,8 +185,7 @@ public final class SubscriptionMethods {
         }
         Optional<FeedSource> ofApplication = rows(label, call);
         for (EventTopic one : added) {
-            Optional<String> only =
-                    Optional.ofNullable(call.values().path(one.filter().name()).stringValue());
+            Optional<String> only = call.values().path(one.filter().name()).stringValueOpt();
             if (label.equals(one.label())) {
                 ofApplication = Optional.of(new Topic.OfApplication(one, only.map(one.fullName())));
             } else if (only.isPresent()) {

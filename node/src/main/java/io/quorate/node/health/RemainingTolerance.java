@@ -1,6 +1,9 @@
 package io.quorate.node.health;
 
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.replica.Lag;
+import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
 import java.util.List;
@@ -30,11 +33,19 @@ public record RemainingTolerance(Optional<Integer> crashes, Optional<Integer> by
                 .toList();
         List<VotingPower> voting = trusted.stream()
                 .filter(one -> one.isPresent() && one.active() && one.silence().isEmpty())
+                .filter(one -> !isBehind(one.index(), health.replica()))
                 .map(ValidatorHealth::power)
                 .toList();
         return new RemainingTolerance(
                 Optional.of(Tolerance.crashesAmong(voting, set.total())).filter(any -> isFinalizing),
                 Optional.of(Tolerance.byzantineAmong(
                         trusted.stream().map(ValidatorHealth::power).toList(), set.total())));
+    }
+
+    /** It votes, but a quorum that needed it would have to wait until it has caught up. */
+    private static boolean isBehind(ValidatorIndex validator, ReplicaSnapshot replica) {
+        return replica.self().equals(Optional.of(validator))
+                ? replica.lag() != Lag.NONE
+                : replica.validatorsBehind().contains(validator);
     }
 }

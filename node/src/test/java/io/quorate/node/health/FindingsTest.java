@@ -99,6 +99,13 @@ class FindingsTest {
     }
 
     @Test
+    void aValidatorThatIsBehindUsesUpTheToleratedCrashAlthoughItVotes() {
+        node.behind = List.of("dave");
+
+        assertThat(node.tolerance()).isEqualTo(new RemainingTolerance(Optional.of(0), Optional.of(1)));
+    }
+
+    @Test
     void aMissingOrSilentValidatorUsesUpTheToleratedCrash() {
         assertThat(node.tolerance()).isEqualTo(new RemainingTolerance(Optional.of(1), Optional.of(1)));
         node.disconnect("dave");

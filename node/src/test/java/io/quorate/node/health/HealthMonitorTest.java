@@ -138,6 +138,7 @@ class HealthMonitorTest {
                 syncTarget,
                 Lag.NONE,
                 List.of(),
+                List.of(),
                 rules,
                 Optional.empty());
     }

@@ -98,6 +98,8 @@ final class JudgedNode {
                 disk);
     }
 
+    List<String> behind = List.of();
+
     private ValidatorHealth validator(String name) {
         ValidatorIndex index = new ValidatorIndex(NAMES.indexOf(name));
         return new ValidatorHealth(
@@ -138,6 +140,9 @@ final class JudgedNode {
                 syncTarget,
                 syncTarget,
                 lag,
+                behind.stream()
+                        .map(name -> new ValidatorIndex(NAMES.indexOf(name)))
+                        .toList(),
                 missingBlocks,
                 base.rules(),
                 base.haltHeight());

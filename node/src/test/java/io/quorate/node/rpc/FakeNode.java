@@ -421,6 +421,7 @@ public final class FakeNode implements NodeService, BlockStore {
                 credibleTarget,
                 lag,
                 List.of(),
+                List.of(),
                 EpochRules.of(genesis()),
                 Optional.empty());
     }

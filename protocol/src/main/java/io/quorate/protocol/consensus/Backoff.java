@@ -9,11 +9,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
- * Decides how long the view timer is (consensus.md, Timers). It doubles when honest leaders lose their views, and halves when their
- * blocks have become final for a while. Each change needs views of an honest leader, so Byzantine validators can neither raise it by
- * wasting their turns nor reset it with their own blocks.
+ * Decides how long the view timer is (consensus.md, Timers). It is the longer of two lengths. The first doubles when leaders lose their
+ * views, and halves when blocks have become final for a while. Each such change needs views of an honest leader, so Byzantine validators
+ * can neither raise it by wasting their turns nor reset it with their own blocks. The second grows while nothing at all becomes final.
  */
 final class Backoff {
     private static final long BASE_DELTAS = 6;
@@ -22,7 +23,7 @@ final class Backoff {
     /** A timer that has become too short costs up to one view for each validator, so most views still succeed. */
     private static final int VIEWS_PER_VALIDATOR_BEFORE_A_FALL = 4;
 
-    /** The timer also grows while nothing at all becomes final. That is quick in a large set, but a few faulty leaders can cause it. */
+    /** The second length is quick to grow in a large set. Faulty leaders in a row can cause that, but the next final block undoes it. */
     private static final int VIEWS_BEFORE_GROWTH = 3;
 
     private static final double GROWTH = 1.5;
@@ -62,7 +63,7 @@ final class Backoff {
         return longest.dividedBy(epoch.parameters().delta());
     }
 
-    /** Notes that this replica has given up a view of the current epoch, or holds its nullification. */
+    /** Notes that a view of the current epoch is lost. */
     void onLost(EpochState epoch, Round round) {
         if (!round.isAfter(roseIn)) {
             return;
@@ -70,7 +71,7 @@ final class Backoff {
         ValidatorSet set = epoch.set();
         leadersOfLostViews.add(set.get(epoch.leader(round.view())).key());
         // Exactly a third is not enough, because so much power may have crashed.
-        if (!set.isQuorum(among(set, leadersOfLostViews, false))) {
+        if (!set.isQuorum(validators(set, key -> !leadersOfLostViews.contains(key)))) {
             roseIn = round.isAfter(epoch.round()) ? round : epoch.round();
             boolean isLongest = BASE_DELTAS << doublings >= longestDeltas(epoch);
             change(isLongest ? doublings : doublings + 1);
@@ -86,7 +87,7 @@ final class Backoff {
     void onEntered(EpochState epoch) {
         ValidatorSet set = epoch.set();
         if (++views >= (long) VIEWS_PER_VALIDATOR_BEFORE_A_FALL * set.size()
-                && epoch.includesHonest(among(set, proposersOfFinalBlocks, true))) {
+                && epoch.includesHonest(validators(set, proposersOfFinalBlocks::contains))) {
             change(Math.max(0, doublings - 1));
         }
     }
@@ -98,10 +99,9 @@ final class Backoff {
         proposersOfFinalBlocks.clear();
     }
 
-    /** Returns the validators that have one of some keys, or else those that have none. */
-    private static Signers among(ValidatorSet set, Set<PublicKey> keys, boolean hasOne) {
+    private static Signers validators(ValidatorSet set, Predicate<PublicKey> byKey) {
         return set.indexes().stream()
-                .filter(index -> keys.contains(set.get(index).key()) == hasOne)
+                .filter(index -> byKey.test(set.get(index).key()))
                 .reduce(Signers.none(set.size()), Signers::with, Signers::with);
     }
 }

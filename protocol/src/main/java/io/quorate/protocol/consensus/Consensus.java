@@ -305,6 +305,11 @@ public final class Consensus {
         }
     }
 
+    /** Handles the first reminder of the current view, which this replica leads. */
+    public void onReminded() {
+        pacemaker.onReminded();
+    }
+
     /**
      * Handles the loss of connections to validators, which this replica has seen or a peer has reported.
      *
@@ -367,10 +372,7 @@ public final class Consensus {
             if (!context.isStarted() || !epoch.admits(view)) {
                 return;
             }
-            // One that does not vote yet cannot tell which leaders it would have skipped as silent.
-            if (ownVotes.mayVote()) {
-                pacemaker.onLost(state);
-            }
+            pacemaker.onLost(state);
             if (!view.isAfter(epoch.current())) {
                 ports.observer().nullified(epoch.round(view), epoch.leader(view), state.nullifyReason());
             }

@@ -4,7 +4,6 @@ import io.quorate.protocol.port.Heuristic;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
 import java.util.List;
@@ -56,6 +55,9 @@ final class Pacemaker {
         effects.arm(new Timer.Idle(epoch.round()), epoch.parameters().blockInterval());
         List<Block> inFlight = epoch.inFlight(context.tree());
         boolean isPending = transactions.enter(epoch.leader(epoch.current()), inFlight, context.now());
+        if (epoch.leads(epoch.current()) && transactions.isReminded(epoch.round())) {
+            onReminded();
+        }
         if (context.ports().filter().decide(Heuristic.IDLE, isPending)) {
             startEarly();
         } else if (hasTransactions(inFlight)) {
@@ -116,8 +118,8 @@ final class Pacemaker {
         return isIdle() || startedAt.plus(viewTimer().dividedBy(2)).isAfter(context.now());
     }
 
-    /** Stops an early timer for which nothing waits any more, since the leader then rightly waits for the block interval. */
-    private boolean lapses() {
+    /** Stops an early timer for which nothing waits any more, since the leader then rightly waits. Returns whether it has. */
+    private boolean stopIfNothingWaits() {
         if (mode != Mode.EARLY) {
             return false;
         }
@@ -133,7 +135,7 @@ final class Pacemaker {
         return true;
     }
 
-    /** The leader may lack the transaction that has started the timer. The timer of a full node costs no leader its turn. */
+    /** The leader may lack or refuse the transaction that has started the timer. The timer of a full node costs no leader its turn. */
     private void remindLeader() {
         EpochState epoch = context.epoch();
         if (context.isValidator()
@@ -154,9 +156,13 @@ final class Pacemaker {
 
     // ---- the backoff
 
-    /** Notes that this replica has given up a view, or holds its nullification. No timer would have saved that of a silent leader. */
+    /**
+     * Notes that this replica has given up a view, or holds its nullification. A longer timer would not have saved a view that has ended
+     * in its first half. Whether this replica has skipped the leader must not matter: the leader chooses who does, and so could make the
+     * backoffs differ.
+     */
     void onLost(ViewState state) {
-        if (state.nullifyReason() != NullifyReason.LEADER_INACTIVE) {
+        if (state.isPastHalfTime()) {
             backoff.onLost(context.epoch(), context.epoch().round(state.view()));
         }
     }
@@ -166,6 +172,14 @@ final class Pacemaker {
     }
 
     // ---- the waits of a leader
+
+    /**
+     * Makes this leader propose before the timer of the validator that has reminded it expires. No transaction pays for that block, so
+     * the wait is as long as a timer allows: the reminder has left after one Delta, and it, the proposal and the votes take one each.
+     */
+    void onReminded() {
+        effects.arm(new Timer.Grace(context.epoch().round()), delta().multipliedBy(2));
+    }
 
     /** Returns whether the leader should propose even an empty block. */
     boolean isUrgent() {
@@ -188,7 +202,7 @@ final class Pacemaker {
         switch (timer) {
             case Timer.Delta _ -> onDelta();
             case Timer.ViewEnd _ -> {
-                if (!lapses()) {
+                if (!stopIfNothingWaits()) {
                     context.view().recordTimedOut();
                 }
             }
@@ -210,7 +224,7 @@ final class Pacemaker {
     }
 
     private void onDelta() {
-        if (lapses()) {
+        if (stopIfNothingWaits()) {
             return;
         }
         if (++elapsedDeltas == 1) {

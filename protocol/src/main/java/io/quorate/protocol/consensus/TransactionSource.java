@@ -38,8 +38,11 @@ public interface TransactionSource {
     /** Returns whether a transaction is pending that leaders can propose, and that is in none of the blocks. */
     boolean isPending(List<Block> inFlight, BlockTime now);
 
-    /** Sends the oldest such transaction toward a leader. */
+    /** Sends a reminder toward the leader of the current view, and the oldest such transaction if there is one. */
     void remind(ValidatorIndex leader, List<Block> inFlight, BlockTime now);
+
+    /** Returns whether a reminder of a round has arrived. */
+    boolean isReminded(Round round);
 
     /** Removes transactions, because this replica's block could hold none of them. */
     void drop(List<Transaction> transactions);

@@ -96,9 +96,11 @@ public final class Ingress {
     public Message reduce(Message message) {
         if (message instanceof Message.TransactionsMessage batch) {
             BlockTime time = replica.time();
-            return new Message.TransactionsMessage(batch.transactions().stream()
-                    .filter(transaction -> !time.isAfter(transaction.expiry()))
-                    .toList());
+            return new Message.TransactionsMessage(
+                    batch.round(),
+                    batch.transactions().stream()
+                            .filter(transaction -> !time.isAfter(transaction.expiry()))
+                            .toList());
         }
         boolean isProposal = message instanceof Message.ProposalMessage || message instanceof Message.CompactProposal;
         if (isProposal && !message.carriedVote().orElseThrow().subject().round().isAfter(replica.finalized())) {
@@ -153,7 +155,8 @@ public final class Ingress {
             List<Transaction> kept = admitted.value().transactions().stream()
                     .map(Verified::value)
                     .toList();
-            return new Input.Received(from, new Message.TransactionsMessage(kept), false, admitted.value());
+            return new Input.Received(
+                    from, new Message.TransactionsMessage(batch.round(), kept), false, admitted.value());
         });
     }
 

@@ -12,7 +12,7 @@ import java.util.SortedMap;
  * would come before a new one.
  *
  * @param members those of each member that has some, without its lane
- * @param longest the most that {@link #aheadOf(Share, PublicKey)} gives for any sender. Each new transaction asks for it
+ * @param longest no sender has more {@linkplain #aheadOf(Share, PublicKey) ahead of it}. Each new transaction asks for it
  */
 public record Backlog(SortedMap<String, Member> members, int longest) {
     public static final Backlog EMPTY = of(Collections.emptySortedMap());
@@ -24,8 +24,11 @@ public record Backlog(SortedMap<String, Member> members, int longest) {
     private static final int OPERATIONS_PER_WEIGHT = 8;
 
     static Backlog of(SortedMap<String, Member> members) {
-        int most = members.values().stream().mapToInt(Member::weight).reduce(0, Math::max);
-        return new Backlog(members, aheadOf(members, most, most));
+        int counted = members.values().stream().mapToInt(Member::weight).sum();
+        int mostSetAside = members.values().stream()
+                .flatMap(member -> member.setAside().values().stream())
+                .reduce(0, Math::max);
+        return new Backlog(members, counted + mostSetAside);
     }
 
     /** Returns for how many small transactions this one counts. By their number alone, a backlog of long ones would seem short. */
@@ -35,12 +38,19 @@ public record Backlog(SortedMap<String, Member> members, int longest) {
                 + transaction.operations().size() / OPERATIONS_PER_WEIGHT;
     }
 
-    /** The weight of one member's transactions, and of those of each key that has at least {@link #BUSY}. */
-    public record Member(int weight, SortedMap<PublicKey, Integer> busyKeys) {
+    /**
+     * The pending transactions of one member.
+     *
+     * @param weight of those that are not {@linkplain Mempool#setAside set aside}
+     * @param busyKeys the same for each key that has at least {@link #BUSY}
+     * @param setAside the weight of the others, for each key that has so much of them. It counts only against that key
+     */
+    public record Member(int weight, SortedMap<PublicKey, Integer> busyKeys, SortedMap<PublicKey, Integer> setAside) {
         /** At most so much of it comes before a new transaction of this key. */
         int aheadOf(PublicKey key) {
             int turns = busyKeys.getOrDefault(key, BUSY);
             return weight
+                    + setAside.getOrDefault(key, 0)
                     - busyKeys.values().stream()
                             .mapToInt(pending -> Math.max(0, pending - turns))
                             .sum();

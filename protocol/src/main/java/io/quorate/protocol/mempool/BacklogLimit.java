@@ -46,7 +46,11 @@ public final class BacklogLimit implements Observer {
 
     private static final Duration TARGET_WAIT = Duration.ofSeconds(2);
     private static final Duration MEASUREMENT_WINDOW = Duration.ofSeconds(1);
-    /** A longer gap between two blocks restarts the measurement. */
+
+    /** The limit follows the highest of so many measurements, because a few faulty leaders in a row can spoil some. */
+    private static final int WINDOWS = 4;
+
+    /** After a longer gap since the last block, another node may do better. */
     private static final Duration MAX_GAP = Duration.ofSeconds(3);
 
     private final int capacity;
@@ -57,7 +61,8 @@ public final class BacklogLimit implements Observer {
 
     // written only by the replica's thread
     private volatile long lastBlockAt;
-    private long measuredSince;
+    private final RecentPeak measured = new RecentPeak(WINDOWS);
+    private long measuredNanos;
     private long finalizedWeight;
     private volatile int limit = MIN_LIMIT;
 
@@ -81,9 +86,8 @@ public final class BacklogLimit implements Observer {
         this.backlog = backlog;
         this.shares = shares;
         this.nanos = nanos;
-        this.measuredSince = nanos.getAsLong();
-        this.lastBlockAt = measuredSince;
-        this.lastLongAt = measuredSince - TARGET_WAIT.toNanos();
+        this.lastBlockAt = nanos.getAsLong();
+        this.lastLongAt = lastBlockAt - TARGET_WAIT.toNanos();
     }
 
     /**
@@ -93,12 +97,8 @@ public final class BacklogLimit implements Observer {
      */
     public Optional<Rejection> check(Transaction transaction, int queued) {
         Backlog pending = backlog.get();
-        int longest = queued + pending.longest();
-        if (longest < MIN_LIMIT) {
-            return Optional.empty();
-        }
-        int allowed = isBurstOver() ? limit : capacity;
-        if (longest < allowed || aheadOf(transaction, queued, pending) < allowed) {
+        int ahead = queued + pending.longest() < MIN_LIMIT ? 0 : aheadOf(transaction, queued, pending);
+        if (ahead < MIN_LIMIT || ahead < (isBurstOver() ? limit : capacity)) {
             return Optional.empty();
         }
         refusals.increment();
@@ -154,23 +154,17 @@ public final class BacklogLimit implements Observer {
             List<Event> events,
             Optional<Certificate> certificate) {
         long now = nanos.getAsLong();
-        long elapsed = now - measuredSince;
-        long gap = now - lastBlockAt;
+        // A longer gap is the view of a faulty leader or an outage, and says nothing of what the network can do.
+        measuredNanos += Math.min(now - lastBlockAt, MEASUREMENT_WINDOW.toNanos());
         lastBlockAt = now;
-        if (gap > MAX_GAP.toNanos()) {
-            measureFrom(now);
-            return;
-        }
         finalizedWeight +=
                 block.transactions().stream().mapToInt(Backlog::weight).sum();
-        if (elapsed >= MEASUREMENT_WINDOW.toNanos()) {
-            limit = (int) Math.max(MIN_LIMIT, Math.min(capacity, finalizedWeight * TARGET_WAIT.toNanos() / elapsed));
-            measureFrom(now);
+        if (measuredNanos >= MEASUREMENT_WINDOW.toNanos()) {
+            measured.onTick();
+            measured.record((int) Math.min(capacity, finalizedWeight * TARGET_WAIT.toNanos() / measuredNanos));
+            limit = Math.max(MIN_LIMIT, measured.get());
+            measuredNanos = 0;
+            finalizedWeight = 0;
         }
-    }
-
-    private void measureFrom(long now) {
-        measuredSince = now;
-        finalizedWeight = 0;
     }
 }

@@ -244,11 +244,15 @@ public final class Mempool {
         return Optional.empty();
     }
 
+    /** Says whether a pending transaction may well never get into a block. It then lengthens the {@link #backlog} of no other key. */
+    public void setAside(Entry entry, boolean isAside) {
+        source(entry).setAside(entry, isAside);
+    }
+
     /** How much each member has pending. */
     public Backlog backlog() {
         SortedMap<String, Backlog.Member> ofMembers = new TreeMap<>();
-        members.forEach((name, source) ->
-                ofMembers.put(name, new Backlog.Member(source.weight(), source.keysWith(Backlog.BUSY))));
+        members.forEach((name, source) -> ofMembers.put(name, source.backlog()));
         return Backlog.of(ofMembers);
     }
 

@@ -2,7 +2,7 @@ package io.quorate.protocol.mempool;
 
 import java.util.Arrays;
 
-/** The greatest number of pending transactions in the last few ticks. Not thread-safe. */
+/** The greatest of the numbers that were recorded in the last few periods. Not thread-safe. */
 public final class RecentPeak {
     private final int[] peaks;
     private int current;

@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The transactions that have one share of the mempool and of a block. They belong to one member, and each
@@ -31,7 +33,12 @@ final class Source {
     private static final class Queue {
         private final NavigableMap<Long, Entry> entries = new TreeMap<>();
         private long bytes;
+
+        /** The weight of the transactions that are not set aside. */
         private int weight;
+
+        private final Set<Long> setAside = new TreeSet<>();
+        private int weightSetAside;
         private long servedAt;
 
         long size(Measure measure) {
@@ -65,6 +72,7 @@ final class Source {
     /** Removes an entry, which must be here. {@code now} is the current sequence number of the pool. */
     void remove(Entry entry, long now) {
         Queue queue = Objects.requireNonNull(queues.get(entry.transaction().sender()));
+        setAside(entry, false);
         queue.entries.remove(entry.number());
         if (queue.entries.isEmpty() || queue.entries.firstKey() > entry.number()) {
             queue.servedAt = now;
@@ -81,13 +89,19 @@ final class Source {
         bytes -= entry.transaction().size();
     }
 
-    int count() {
-        return count;
+    /** See {@link Mempool#setAside}. The entry must be here. */
+    void setAside(Entry entry, boolean isAside) {
+        Queue queue = Objects.requireNonNull(queues.get(entry.transaction().sender()));
+        if (isAside ? queue.setAside.add(entry.number()) : queue.setAside.remove(entry.number())) {
+            int moved = (isAside ? 1 : -1) * Backlog.weight(entry.transaction());
+            queue.weightSetAside += moved;
+            queue.weight -= moved;
+            weight -= moved;
+        }
     }
 
-    /** See {@link Backlog#weight}. */
-    int weight() {
-        return weight;
+    int count() {
+        return count;
     }
 
     /** Notes which transaction is the oldest when a view begins. */
@@ -149,16 +163,18 @@ final class Source {
         return queues.values().stream().map(queue -> queue.entries.values()).toList();
     }
 
-    /** The keys of a member whose transactions have at least this weight, with their weight. */
-    SortedMap<PublicKey, Integer> keysWith(int least) {
-        SortedMap<PublicKey, Integer> found = new TreeMap<>();
-        if (weight >= least) {
-            queues.forEach((key, queue) -> {
-                if (queue.weight >= least) {
-                    found.put(key, queue.weight);
-                }
-            });
-        }
-        return found;
+    /** What it adds to the {@link Backlog}. */
+    Backlog.Member backlog() {
+        SortedMap<PublicKey, Integer> busyKeys = new TreeMap<>();
+        SortedMap<PublicKey, Integer> setAside = new TreeMap<>();
+        queues.forEach((key, queue) -> {
+            if (queue.weight >= Backlog.BUSY) {
+                busyKeys.put(key, queue.weight);
+            }
+            if (queue.weightSetAside >= Backlog.BUSY) {
+                setAside.put(key, queue.weightSetAside);
+            }
+        });
+        return new Backlog.Member(weight, busyKeys, setAside);
     }
 }

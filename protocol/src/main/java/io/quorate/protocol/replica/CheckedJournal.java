@@ -6,6 +6,7 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.VoteKind;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * The signing journal of a replica, with the bookkeeping for two assertions. It knows whether entries are not durable
@@ -14,12 +15,20 @@ import java.util.function.Consumer;
  */
 final class CheckedJournal implements SigningJournal {
     private final SigningJournal journal;
+    private final LongSupplier nanos;
+    private long lastSyncNanos;
     private Round floor = Round.GENESIS;
     private boolean unsyncedFinalization;
     private boolean unsyncedOther;
 
-    CheckedJournal(SigningJournal journal) {
+    CheckedJournal(SigningJournal journal, LongSupplier nanos) {
         this.journal = journal;
+        this.nanos = nanos;
+    }
+
+    /** Returns the duration of the last sync that had something to write. */
+    long lastSyncNanos() {
+        return lastSyncNanos;
     }
 
     /** Returns whether every entry is durable. */
@@ -57,7 +66,9 @@ final class CheckedJournal implements SigningJournal {
 
     @Override
     public void sync() {
+        long began = nanos.getAsLong();
         journal.sync();
+        lastSyncNanos = isSynced() ? lastSyncNanos : nanos.getAsLong() - began;
         markSynced();
     }
 

@@ -2,10 +2,17 @@ package io.quorate.protocol.replica;
 
 import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Status;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Decides a replica's {@link Lag}. What a peer reports can end a lag, but never begin one, or a liar could make nodes
@@ -28,7 +35,14 @@ final class LagDetector {
     /** The round of the highest finalization that was held at each of the last ticks, oldest first. */
     private final Deque<Round> held = new ArrayDeque<>();
 
+    /** The height of the head at each of those ticks. */
+    private final Deque<Height> heads = new ArrayDeque<>();
+
+    /** The peers whose last status showed that they were behind. */
+    private final Set<PeerId> behind = new TreeSet<>();
+
     private Round overdue = Round.GENESIS;
+    private Height overdueHead = Height.ZERO;
     private boolean starting;
     private Height headAtTick;
     private int idleTicks;
@@ -65,9 +79,31 @@ final class LagDetector {
         long overdueTicks =
                 Math.max(MIN_OVERDUE_TICKS, delta.multipliedBy(OVERDUE_DELTAS).dividedBy(Replica.TICK));
         held.addLast(highest);
+        heads.addLast(head);
         while (held.size() > overdueTicks) {
             overdue = held.removeFirst();
+            overdueHead = heads.removeFirst();
         }
+    }
+
+    /** A peer is behind if it lacks a block that this replica has had for as long as it may lack one itself. */
+    void onStatus(PeerId from, Status status) {
+        if (status.finalizedHeight().isBefore(overdueHead) && peers.has(from)) {
+            behind.add(from);
+        } else {
+            behind.remove(from);
+        }
+    }
+
+    void disconnected(PeerId peer) {
+        behind.remove(peer);
+    }
+
+    /** Returns the connected validators that are behind. They still vote to end views, but can vote for no block. */
+    List<ValidatorIndex> validatorsBehind(ValidatorSet set) {
+        return behind.stream()
+                .flatMap(peer -> peers.validator(peer, set).stream())
+                .toList();
     }
 
     /** Returns the lag of a replica that has applied the finalizations up to this round. */

@@ -31,6 +31,7 @@ final class PendingWork implements TransactionSource {
     private final TransactionPool pool;
     private final Mempool mempool;
     private final TransactionRouter router;
+    private final Reminders reminders;
     private final EpochSigner signer;
     private final Peers peers;
     private final Supplier<ConsensusState> state;
@@ -42,12 +43,14 @@ final class PendingWork implements TransactionSource {
             TransactionPool pool,
             Mempool mempool,
             TransactionRouter router,
+            Reminders reminders,
             EpochSigner signer,
             Peers peers,
             Supplier<ConsensusState> state) {
         this.pool = pool;
         this.mempool = mempool;
         this.router = router;
+        this.reminders = reminders;
         this.signer = signer;
         this.peers = peers;
         this.state = state;
@@ -128,6 +131,12 @@ final class PendingWork implements TransactionSource {
         oldestProposable(inFlight, now)
                 .ifPresent(oldest -> router.remind(
                         oldest, peers.of(leader, state.get().epoch().set())));
+        reminders.send(state.get().round(), leader, state.get());
+    }
+
+    @Override
+    public boolean isReminded(Round round) {
+        return reminders.hasArrived(round);
     }
 
     @Override

@@ -83,6 +83,7 @@ public final class Replica implements Ingress.Knowledge {
     private final Halt halt;
     private final LagDetector lagDetector;
     private final TransactionPool pool;
+    private final Reminders reminders;
     private final EvidenceGossip evidenceGossip;
     private final JournalKeeper keeper;
     private final ConsensusEffects effects;
@@ -107,7 +108,8 @@ public final class Replica implements Ingress.Knowledge {
         this.replicaPorts = replicaPorts;
         this.verifier = verifier;
 
-        this.journal = new CheckedJournal(replicaPorts.journal());
+        this.journal =
+                new CheckedJournal(replicaPorts.journal(), replicaPorts.limits().tree()::nanos);
         this.outbox = new Outbox(replicaPorts.network(), journal);
         if (replicaPorts.store().head().isEmpty()) {
             if (config.genesis().restart().isPresent()) {
@@ -133,7 +135,8 @@ public final class Replica implements Ingress.Knowledge {
         this.forwarder = new Forwarder(mempool, outbox, allowance::isWithheld);
         TransactionRouter router = new TransactionRouter(mempool, forwarder, peers, replicaPorts.limits());
         this.pool = new TransactionPool(mempool, replicaPorts, router, allowance);
-        PendingWork pending = new PendingWork(pool, mempool, router, signer, peers, this::state);
+        this.reminders = new Reminders(peers, replicaPorts.limits(), outbox);
+        PendingWork pending = new PendingWork(pool, mempool, router, reminders, signer, peers, this::state);
         ReplicaServices services = new ReplicaServices(config.genesis(), replicaPorts, journal, outbox, peers);
         this.evidenceGossip = new EvidenceGossip(services, pool);
         RecentProposals proposals = new RecentProposals();
@@ -321,7 +324,10 @@ public final class Replica implements Ingress.Knowledge {
             case Content.RequestedTransactions content -> fetcher.onAnswer(content.answer());
             case Content.NewCertificate content -> votes.onUnsolicitedCertificate(content.certificate());
             case Content.KnownCertificate content -> votes.onRepeatedCertificate(from, content.certificate());
-            case Content.NewTransactions content -> onTransactions(from, content.transactions());
+            case Content.NewTransactions content -> {
+                onTransactions(from, content.transactions());
+                ((Message.TransactionsMessage) received.message()).round().ifPresent(round -> onReminder(from, round));
+            }
             case Content.NewBlock content -> blocks.onBlock(from, (Message.BlockResponse) received.message(), content);
             case Content.UnprovenBlock content ->
                 blocks.onUnprovenBlock(from, (Message.BlockResponse) received.message(), content);
@@ -416,6 +422,7 @@ public final class Replica implements Ingress.Knowledge {
 
         forwarder.disconnected(peer);
         requests.disconnected(peer);
+        lagDetector.disconnected(peer);
         Signers lost = before.without(peers.connected(set(), state().self()));
         if (lost.count() > 0) {
             repair.onValidatorDisconnected();
@@ -438,6 +445,12 @@ public final class Replica implements Ingress.Knowledge {
         notifyPending();
     }
 
+    private void onReminder(PeerId from, Round round) {
+        if (reminders.onReceived(from, round, state())) {
+            consensus.onReminded();
+        }
+    }
+
     /** Adds the transactions of clients to the pool, and tells the observer which were accepted. */
     private void addFromClients(List<Verified<Transaction>> transactions) {
         for (Verified<Transaction> transaction : transactions) {
@@ -457,6 +470,7 @@ public final class Replica implements Ingress.Knowledge {
     private void onStatus(PeerId from, Status status) {
         Optional<Signers> before = peers.connectionsOf(from, epochSets());
         repair.onStatus(from, status);
+        lagDetector.onStatus(from, status);
         Optional<Signers> after = peers.connectionsOf(from, epochSets());
         if (before.isPresent() && after.isPresent() && !before.equals(after)) {
             consensus.onDisconnected(before.get().without(after.get()), peers.validator(from, set()));
@@ -672,9 +686,21 @@ public final class Replica implements Ingress.Knowledge {
                         .flatMap(any -> catchUp.credibleTarget(state.head().height(), set()))
                         .map(Height::number),
                 lag(),
+                lagDetector.validatorsBehind(set()),
                 missingBlocks(),
                 effects.rules(),
                 halt.height());
+    }
+
+    /**
+     * Returns for how long a step should go on while inputs wait (network.md, Scheduling). Any step may end with a sync, so with short
+     * steps a slow disk would limit how much the replica takes in a second. One that lacks final blocks has no vote for a block to hurry.
+     */
+    public long longStepNanos() {
+        boolean isCatchingUp = effects.rules().isSupported()
+                && !halt.isAt(head().height())
+                && (state().hasWaitingFinalization() || syncTarget().isPresent());
+        return Math.max(journal.lastSyncNanos(), isCatchingUp ? TICK.toNanos() : 0);
     }
 
     /** Returns whether this replica has not caught up since its start, and is certain to lack final blocks. */

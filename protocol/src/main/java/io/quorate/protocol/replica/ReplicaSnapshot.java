@@ -45,6 +45,7 @@ import java.util.Optional;
  * @param syncTarget the height that it is catching up to, if it is behind
  * @param credibleTarget that height, if so many validators report it that one of them is honest
  * @param lag why clients should not wait for its next blocks, if so
+ * @param validatorsBehind the connected validators that have lacked a final block for seconds, by their own word
  * @param missingBlocks the blocks that it is asking its peers for
  * @param rules the parameters of the current epoch, and the upgrade that this node lacks for it
  * @param haltHeight the height at which the operator lets the replica halt
@@ -72,6 +73,7 @@ public record ReplicaSnapshot(
         Optional<Long> syncTarget,
         Optional<Long> credibleTarget,
         Lag lag,
+        List<ValidatorIndex> validatorsBehind,
         List<MissingBlock> missingBlocks,
         EpochRules rules,
         Optional<Height> haltHeight) {
@@ -82,6 +84,7 @@ public record ReplicaSnapshot(
         views = List.copyOf(views);
         isolated = List.copyOf(isolated);
         evidence = List.copyOf(evidence);
+        validatorsBehind = List.copyOf(validatorsBehind);
         missingBlocks = List.copyOf(missingBlocks);
     }
 

@@ -5,6 +5,7 @@ import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.mempool.Admission;
 import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.mempool.DivergenceIsolation;
+import io.quorate.protocol.mempool.Entry;
 import io.quorate.protocol.mempool.Mempool;
 import io.quorate.protocol.mempool.RecentPeak;
 import io.quorate.protocol.port.Application;
@@ -114,10 +115,9 @@ final class TransactionPool {
             return Optional.of(rejected.rejection());
         }
         if (admission instanceof Admission.Added) {
-            allowance.added(
-                    mempool.entry(transaction.id()).orElseThrow(),
-                    arrival,
-                    state.parameters().limits());
+            Entry entry = mempool.entry(transaction.id()).orElseThrow();
+            allowance.added(entry, arrival, state.parameters().limits());
+            sortOut(entry, now);
             added.add(arrival);
             addedSoFar++;
             arrivals.add(arrival);
@@ -211,6 +211,12 @@ final class TransactionPool {
     void onTick(ConsensusState state, BlockTime now) {
         peak.onTick();
         allowance.onTick(state.parameters().limits(), now);
+        mempool.entries().forEach(entry -> sortOut(entry, now));
+    }
+
+    /** consensus.md, Overload: a transaction that no leader is made to propose must not keep others out. */
+    private void sortOut(Entry entry, BlockTime now) {
+        mempool.setAside(entry, !startsTimer(entry.transaction(), now));
     }
 
     /** consensus.md, When a leader proposes: clients that wait for a block usually send as much again afterwards. */

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -32,6 +33,9 @@ import java.util.function.Supplier;
 public final class Inbox {
     /** The weight of the inputs of a bulk step: as many transactions as one message or one client's batch holds. */
     public static final int BULK_PER_STEP = Limits.MAX_FORWARDED;
+
+    /** The most inputs, or their weight, of a step that is {@linkplain #takeStep prolonged}: as much as a step commits. */
+    static final int PER_LONG_STEP = 10_000;
 
     /**
      * More inputs in a consensus step would delay the votes that its first inputs cause. With fewer than a set has validators, a node's first
@@ -172,27 +176,34 @@ public final class Inbox {
      * Passes the inputs of the next step to the replica. Call this if the inbox is not empty or a timer is due.
      *
      * @param dueTimers removes the timers that are due. Only a consensus step calls it
+     * @param longStepNanos for how long a step goes on beyond its usual limits, if that is more than one turn. It may change with each input
      */
-    public void takeStep(Supplier<List<Timer>> dueTimers, Consumer<Input> replica) {
+    public void takeStep(Supplier<List<Timer>> dueTimers, LongSupplier longStepNanos, Consumer<Input> replica) {
         if (!bulkIsNext || bulk.isEmpty()) {
             List<Timer> timers = dueTimers.get();
             if (!timers.isEmpty() || hasOwn() || !consensus.isEmpty()) {
                 // Inputs come before timers: after a stall, a proposal that has arrived must not be nullified.
-                takeConsensus(replica);
+                takeConsensus(longStepNanos, replica);
                 timers.forEach(timer -> replica.accept(new Input.Fired(timer)));
                 bulkIsNext = true;
                 return;
             }
         }
-        takeBulk(replica);
+        takeBulk(longStepNanos, replica);
         bulkIsNext = false;
     }
 
-    private void takeConsensus(Consumer<Input> replica) {
+    private void takeConsensus(LongSupplier longStepNanos, Consumer<Input> replica) {
         Map<ResourceScope, Long> used = new LinkedHashMap<>();
         takeOwn().forEach(replica);
-        for (int taken = 0; taken < CONSENSUS_PER_STEP; taken++) {
-            Optional<Scheduler.Task<Item>> next = consensus.poll(task -> hasTimeLeft(used, task));
+        int taken = 0;
+        long elapsed = 0;
+        while (!consensus.isEmpty()) {
+            Optional<Scheduler.Task<Item>> next =
+                    taken < CONSENSUS_PER_STEP ? consensus.poll(task -> hasTimeLeft(used, task)) : Optional.empty();
+            if (next.isEmpty() && goesOn(taken, elapsed, longStepNanos)) {
+                next = consensus.poll();
+            }
             if (next.isEmpty()) {
                 break;
             }
@@ -202,8 +213,14 @@ public final class Inbox {
                     next.get().scope().parent(),
                     Math.max(nanos, Scheduler.MAX_TURN_NANOS / CONSENSUS_PER_SENDER),
                     Long::sum);
+            taken++;
+            elapsed += nanos;
         }
         lastStep = used;
+    }
+
+    private static boolean goesOn(int taken, long elapsed, LongSupplier longStepNanos) {
+        return taken < PER_LONG_STEP && longStepNanos.getAsLong() > Math.max(elapsed, Scheduler.MAX_TURN_NANOS);
     }
 
     private static boolean hasTimeLeft(Map<ResourceScope, Long> used, Scheduler.Task<Item> task) {
@@ -223,20 +240,24 @@ public final class Inbox {
         }
     }
 
-    private void takeBulk(Consumer<Input> replica) {
+    private void takeBulk(LongSupplier longStepNanos, Consumer<Input> replica) {
         int taken = 0;
         long nanos = 0;
-        while (taken < BULK_PER_STEP && nanos < Scheduler.MAX_TURN_NANOS) {
-            int left = BULK_PER_STEP - taken;
+        while (!bulk.isEmpty()) {
+            int left = nanos < Scheduler.MAX_TURN_NANOS ? BULK_PER_STEP - taken : 0;
             Optional<Scheduler.Task<Item>> next =
                     bulk.poll(task -> weight(task.work().input()) <= left);
+            boolean isProlonged = next.isEmpty();
+            if (isProlonged && goesOn(taken, nanos, longStepNanos)) {
+                next = bulk.poll();
+            }
             if (next.isEmpty()) {
                 return;
             }
             int weight = weight(next.get().work().input());
             taken += weight;
             synchronized (this) {
-                bulkTaken += weight;
+                bulkTaken += isProlonged ? 0 : weight;
             }
             nanos += run(bulk, next.get(), replica);
         }
@@ -323,7 +344,7 @@ public final class Inbox {
         return dropped;
     }
 
-    /** The most bulk work so far, in transactions, that the replica took while a member's proposal waited for it. */
+    /** The most bulk work so far, in transactions, that the replica took within a step's usual limits while a member's proposal waited. */
     public synchronized long maxBulkBeforeProposal() {
         return maxBulkBeforeProposal;
     }

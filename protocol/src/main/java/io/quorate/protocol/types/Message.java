@@ -163,7 +163,7 @@ public sealed interface Message {
     /**
      * Pending transactions.
      *
-     * @param round what release 0.6.0 adds for a leader. No rule reads it, but without it a message would have several encodings.
+     * @param round makes it a reminder to the leader of that round (consensus.md, Idle)
      */
     record TransactionsMessage(Optional<Round> round, List<Transaction> transactions) implements Message {
         /** Maximum number of transactions. */

@@ -5,16 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.node.EmptyBlocks;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.ValidatorIndex;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -39,7 +42,8 @@ class BacklogLimitTest {
             new BacklogLimit(CAPACITY, this::pendingOfAcme, _ -> Optional.of(share), nanos::get);
 
     private Backlog pendingOfAcme() {
-        Backlog.Member acme = new Backlog.Member(pending.get(), new TreeMap<>(Map.of(SMALL.sender(), pending.get())));
+        Backlog.Member acme = new Backlog.Member(
+                pending.get(), new TreeMap<>(Map.of(SMALL.sender(), pending.get())), new TreeMap<>());
         return Backlog.of(new TreeMap<>(Map.of("acme", acme)));
     }
 
@@ -55,15 +59,14 @@ class BacklogLimitTest {
 
     /** Finalizes a block, 100 ms after the last. */
     private void block(List<Transaction> transactions) {
-        BlockHeader like = EmptyBlocks.at(1).header();
         BlockHeader header = new BlockHeader(
-                like.version(),
-                like.chain(),
-                like.epoch(),
-                like.height(),
-                like.parent(),
-                like.proposer(),
-                like.time(),
+                BlockHeader.VERSION,
+                SMALL.chain(),
+                new Epoch(1),
+                new Height(1),
+                new BlockId(Hash.ZERO),
+                new ValidatorIndex(0),
+                new BlockTime(1),
                 transactions.size(),
                 Block.operationCount(transactions),
                 Block.bodySize(transactions),
@@ -162,6 +165,23 @@ class BacklogLimitTest {
         blocks(15, 500, 9_000);
 
         assertThat(isFullWith(9_000)).as("the pause must not lower the limit").isFalse();
+    }
+
+    /** Two faulty leaders in a row propose late, and nothing. The others then take all that has arrived. */
+    @Test
+    void leadersThatStallDoNotLowerTheLimit() {
+        int perStall = 1_050;
+        for (int turn = 0; turn < 10; turn++) {
+            for (int stall = 1; stall <= 2; stall++) {
+                for (int tenth = 1; tenth < 15; tenth++) {
+                    nanos.addAndGet(Duration.ofMillis(100).toNanos());
+                    assertThat(isFullWith(perStall * (15 * (stall - 1) + tenth) / 15) && turn > 1)
+                            .isFalse();
+                }
+                block(List.of());
+            }
+            blocks(3, 2 * perStall / 3, 0);
+        }
     }
 
     @Test

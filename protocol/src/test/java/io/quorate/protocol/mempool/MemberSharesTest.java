@@ -189,6 +189,26 @@ class MemberSharesTest {
     }
 
     @Test
+    void transactionsThatAreSetAsideDelayOnlyTheirOwnKey() {
+        add(300, honest, ACME);
+        PublicKey evil = key();
+        add(600, evil, EVIL);
+        List<Entry> aside = mempool.entries().stream()
+                .filter(entry -> entry.share().equals(EVIL))
+                .toList();
+        assertThat(mempool.backlog().aheadOf(ACME, honest)).isEqualTo(300 + 301);
+
+        aside.forEach(entry -> mempool.setAside(entry, true));
+        assertThat(mempool.backlog().aheadOf(ACME, honest)).isEqualTo(300);
+        assertThat(mempool.backlog().aheadOf(EVIL, evil))
+                .isEqualTo(600 + 300)
+                .isEqualTo(mempool.backlog().longest());
+
+        mempool.remove(aside.stream().map(entry -> entry.transaction().id()).toList());
+        assertThat(mempool.backlog().longest()).isEqualTo(300);
+    }
+
+    @Test
     void longTransactionsAndManyOperationsMakeALongerBacklog() {
         Transaction large = transaction(stolen, List.of(new byte[50_000]));
         add(large, ACME);

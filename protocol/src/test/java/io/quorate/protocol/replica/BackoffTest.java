@@ -8,7 +8,6 @@ import io.quorate.protocol.port.HeuristicFilter;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.SigningState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -51,9 +50,15 @@ class BackoffTest {
             if (succeeds.test(chain.leader(view()))) {
                 finalizeView();
             } else {
-                solo.certify(Solo.nullifies(view()), others());
+                loseAtHalfTime();
             }
         }
+    }
+
+    /** Others, whose timers are shorter or have started earlier, give up the view. */
+    private void loseAtHalfTime() {
+        long deltas = timer().dividedBy(Solo.delta());
+        solo.fire(Timer.Idle.class).deltas((int) (deltas + 1) / 2).certify(Solo.nullifies(view()), others());
     }
 
     private void finalizeView() {
@@ -88,17 +93,17 @@ class BackoffTest {
         assertThat(timer()).isEqualTo(BASE.multipliedBy(4));
     }
 
-    /** The others may have skipped those leaders as silent, above all this validator itself while it was down. */
+    /** The others have skipped those leaders, or have much shorter timers. */
     @Test
-    void viewsDoNotCountBeforeARestartedValidatorVotes() {
+    void viewsThatEndInTheFirstHalfOfTheTimerDoNotCount() {
         startAmongFour();
-        solo.listens = true;
-        solo.timeOut().restart();
 
-        run(4, leader -> leader < 2);
+        for (int turn = 0; turn < 4; turn++) {
+            solo.fire(Timer.Idle.class).deltas(2).certify(Solo.nullifies(view()), others());
+            solo.fire(Timer.Idle.class).deltas(2).certify(Solo.nullifies(view()), others());
+            finalizeView();
+        }
 
-        assertThat(view()).isEqualTo(5);
-        assertThat(solo.replica().snapshot().signing()).isNotEqualTo(SigningState.SIGNING);
         assertThat(timer()).isEqualTo(BASE);
     }
 
@@ -125,8 +130,9 @@ class BackoffTest {
         assertThat(timer()).isEqualTo(BASE.multipliedBy(2));
     }
 
+    /** A leader can hide its votes from one validator, and the others then count its views. */
     @Test
-    void theViewsOfLeadersThatWereSkippedAsSilentDoNotCount() {
+    void theViewOfASkippedLeaderCountsIfTheOthersWaitForIt() {
         chain = new TestChain(Duration.ofHours(1), 1_000, 1_000, 1_000, 1_000, 1);
         solo = new Solo(chain, 4);
         solo.filter = new HeuristicFilter() {
@@ -138,9 +144,9 @@ class BackoffTest {
         solo.start();
         head = chain.root;
 
-        run(12, leader -> leader < 2);
+        run(4, leader -> leader < 2);
 
-        assertThat(timer()).isEqualTo(BASE);
+        assertThat(timer()).isEqualTo(BASE.multipliedBy(2));
     }
 
     @Test

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class CheckedJournalTest {
     private final TestChain chain = new TestChain(Duration.ofHours(1), 1, 1, 1, 1);
     private final MemorySigningJournal disk = new MemorySigningJournal(new MemoryDisk(), 100);
-    private final CheckedJournal journal = new CheckedJournal(disk);
+    private final CheckedJournal journal = new CheckedJournal(disk, () -> 0);
     private final RecordingNetwork network = new RecordingNetwork();
     private final Outbox outbox = new Outbox(network, journal);
     private final Vote vote = chain.vote(0, nullifies(1));

@@ -6,6 +6,8 @@ import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import java.time.Duration;
 import java.util.List;
@@ -83,9 +85,50 @@ class EmptyBlocksTest {
         assertThat(proposals(solo).get(0).proposal().block().transactions()).containsExactly(chain.transaction(1));
     }
 
+    private static Message reminder(int view) {
+        return new Message.TransactionsMessage(Optional.of(Round.of(1, view)), List.of());
+    }
+
     @Test
-    void noMessageWithoutATransactionDrawsABlockFromTheLeader() {
-        assertThat(proposals(gossip(after(own)).fire(Timer.Grace.class))).isEmpty();
+    void onlyAMembersReminderOfItsOwnViewDrawsAnEmptyBlockFromTheLeader() {
+        Solo solo = gossip(after(own)).from(1, reminder(own - 1)).from(1, reminder(own + 1));
+        solo.from(new PeerId("stranger"), reminder(own));
+        assertThat(proposals(solo.fire(Timer.Grace.class))).isEmpty();
+
+        solo.from(1, reminder(own));
+        assertThat(proposals(solo)).isEmpty();
+        assertThat(solo.delays.get(new Timer.Grace(solo.round())))
+                .isEqualTo(Solo.delta().multipliedBy(2));
+        assertThat(proposals(solo.fire(Timer.Grace.class))).hasSize(1);
+    }
+
+    @Test
+    void aReminderThatOvertakesTheLeaderCountsWhenItsViewBegins() {
+        Solo solo = after(own - 1).from(1, reminder(own));
+        Block parent = chain.block(solo.store.head().orElseThrow().block(), own - 1, 1_000 + own);
+        solo.clock = parent.header().time();
+        solo.propose(parent, own - 1, own - 2).certify(Solo.finalizes(own - 1, own - 2, parent), 1, 2, 3);
+
+        assertThat(proposals(solo.fire(Timer.Grace.class))).hasSize(1);
+    }
+
+    @Test
+    void aValidatorRemindsTheLeaderOneDeltaAfterItsTimerHasStarted() {
+        Solo solo = gossip(after(own - 1), chain.transaction(1));
+        assertThat(solo.sent(Message.TransactionsMessage.class))
+                .doesNotContain((Message.TransactionsMessage) reminder(own - 1));
+
+        assertThat(solo.deltas(3).sent)
+                .containsOnlyOnce(new Solo.Sent(Optional.of(Solo.peer(chain.leader(own - 1))), reminder(own - 1)));
+    }
+
+    /** As a sentry must. */
+    @Test
+    void theFirstReminderOfAViewIsPassedOnToItsLeader() {
+        int leader = chain.leader(own - 1);
+        Solo solo = after(own - 1).from(leader % 3 + 1, reminder(own - 1)).from(leader % 3 + 1, reminder(own - 1));
+
+        assertThat(solo.sent).containsOnlyOnce(new Solo.Sent(Optional.of(Solo.peer(leader)), reminder(own - 1)));
     }
 
     @Test
@@ -142,7 +185,7 @@ class EmptyBlocksTest {
     }
 
     @Test
-    void theTransactionGoesToAllPeersIfTheLeaderIsNotConnected() {
+    void theTransactionAndTheReminderGoToAllPeersIfTheLeaderIsNotConnected() {
         Solo solo = gossip(new Solo(chain, SELF).start(), chain.transaction(1));
         solo.step(new Input.Disconnected(Solo.peer(chain.leader(1))));
         solo.sent.clear();
@@ -152,7 +195,7 @@ class EmptyBlocksTest {
         assertThat(solo.sent)
                 .filteredOn(sent -> sent.message() instanceof Message.TransactionsMessage)
                 .extracting(sent -> sent.to().orElseThrow())
-                .isEqualTo(IntStream.of(1, 2, 3)
+                .containsExactlyInAnyOrderElementsOf(IntStream.of(1, 2, 3, 1, 2, 3)
                         .filter(other -> other != chain.leader(1))
                         .mapToObj(Solo::peer)
                         .toList());

@@ -8,6 +8,7 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.SigningState;
+import io.quorate.protocol.types.ValidatorIndex;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,23 @@ class LagTest {
 
         deliver(1);
         assertThat(lagAfter(0)).as("the second finalization is recent").isEqualTo(Lag.NONE);
+    }
+
+    @Test
+    void aValidatorIsBehindWhileItLacksABlockThatThisReplicaHasHadForSeconds() {
+        certify(1);
+        deliver(1);
+        lagAfter(OVERDUE_TICKS);
+        report(1, 0);
+        assertThat(solo.replica().snapshot().validatorsBehind()).isEmpty();
+
+        lagAfter(1);
+        report(1, 0);
+        report(2, 1);
+        assertThat(solo.replica().snapshot().validatorsBehind()).containsExactly(new ValidatorIndex(1));
+
+        report(1, 1);
+        assertThat(solo.replica().snapshot().validatorsBehind()).isEmpty();
     }
 
     @Test

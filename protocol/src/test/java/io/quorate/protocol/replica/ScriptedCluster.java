@@ -155,8 +155,10 @@ final class ScriptedCluster {
                     + text(vote.subject());
         } else if (message instanceof Message.CertificateMessage certified) {
             return text(certified.certificate());
-        } else if (message instanceof Message.TransactionsMessage) {
-            return "the transaction";
+        } else if (message instanceof Message.TransactionsMessage batch) {
+            return batch.round()
+                    .map(round -> "a reminder of view " + round.view())
+                    .orElse("the transaction");
         } else if (message instanceof Message.VoteRequest request) {
             return "a request for the votes of view " + request.round().view();
         } else if (message instanceof Message.BlockRequest request) {

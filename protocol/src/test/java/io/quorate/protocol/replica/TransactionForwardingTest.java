@@ -134,7 +134,10 @@ class TransactionForwardingTest {
         solo.deltas(3);
         assertThat(sentTransactions(solo))
                 .isEqualTo(transactionsSentTo(solo, chain.leader(2)))
-                .containsExactly(new Message.TransactionsMessage(solo.replica().pending(1)));
+                .containsExactlyInAnyOrder(
+                        new Message.TransactionsMessage(solo.replica().pending(1)),
+                        new Message.TransactionsMessage(
+                                Optional.of(solo.replica().snapshot().round()), List.of()));
     }
 
     /** Otherwise a leader could keep the timer from starting by being the first to relay each transaction. */

@@ -24,6 +24,7 @@ class InboxTest {
 
     private long nanos;
     private long nanosPerInputOfMallory;
+    private long longStepNanos;
     private int connections;
     private final List<Timer> timers = new ArrayList<>();
     private final Inbox inbox = new Inbox(new LimitTree(WorkClocks.of(() -> nanos)));
@@ -55,7 +56,7 @@ class InboxTest {
     /** The senders of the inputs that one step takes. */
     private List<String> step() {
         List<String> senders = new ArrayList<>();
-        inbox.takeStep(() -> List.copyOf(timers), input -> {
+        inbox.takeStep(() -> List.copyOf(timers), () -> longStepNanos, input -> {
             String sender = input instanceof Input.Received received
                     ? received.from().text()
                     : input.getClass().getSimpleName();
@@ -103,6 +104,27 @@ class InboxTest {
 
         assertThat(step()).startsWith("mallory", "bob").hasSize(Inbox.CONSENSUS_PER_SENDER + 1);
         assertThat(step()).hasSize(Inbox.CONSENSUS_PER_SENDER);
+    }
+
+    @Test
+    void aLongStepTakesWhatHasArrivedDuringASlowSync() {
+        longStepNanos = 50_000_000;
+        offer("bob", REQUEST, 500);
+        offer("bob", PASS, 700);
+
+        assertThat(step()).hasSize(500);
+        assertThat(step()).hasSize(700);
+    }
+
+    @Test
+    void noFloodMakesALongStepOutlastItsTime() {
+        longStepNanos = 50_000_000;
+        nanosPerInputOfMallory = 1_000_000;
+        offer("mallory", REQUEST, 500);
+        offer("mallory", PASS, 500);
+
+        assertThat(step()).hasSize(50);
+        assertThat(step()).hasSize(50);
     }
 
     @Test

@@ -67,7 +67,9 @@ final class LivenessPhase {
 
     private boolean allAreBackAt(long height) {
         return world.honest().stream()
-                .allMatch(node -> node.takesPart() && node.store().height().number() >= height);
+                .allMatch(node -> world.mayStayBehind(node)
+                        ? node.isRunning()
+                        : node.takesPart() && node.store().height().number() >= height);
     }
 
     /** Returns the round in which it has last ceased to wait for a node. */

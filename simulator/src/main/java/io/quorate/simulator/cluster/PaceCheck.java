@@ -34,8 +34,11 @@ final class PaceCheck {
     /** Checks now, and then again and again. */
     void start() {
         reached.putIfAbsent(world.checker().height(), world.queue().now());
-        world.honest().forEach(this::checkLag);
-        checkTimers();
+        world.honest().stream().filter(node -> !world.mayStayBehind(node)).forEach(this::checkLag);
+        // A restart leaves a validator with the shortest timer, and a slow step raises the timers by itself.
+        if (world.statistics().crashes() == 0 && !world.scenario().hasStepBeyondDelta()) {
+            checkTimers();
+        }
         world.queue().after(PERIOD_MICROS, this::start);
     }
 
@@ -54,18 +57,15 @@ final class PaceCheck {
         }
     }
 
-    /** A restart leaves a validator with the shortest timer, and is no work of an attacker. */
     private void checkTimers() {
         LongSummaryStatistics millis = world.honest().stream()
                 .filter(node -> !node.isFullNode())
                 .flatMap(node -> node.replica().stream())
                 .mapToLong(replica -> replica.snapshot().viewTimer().toMillis())
                 .summaryStatistics();
-        if (world.statistics().crashes() > 0) {
-            return;
-        }
         world.report(observer -> observer.timed(1_000 * millis.getMin(), 1_000 * millis.getMax()));
-        if (1_000 * millis.getMax() > bound.timerMicros() || millis.getMax() > MAX_TIMER_RATIO * millis.getMin()) {
+        boolean differ = millis.getMax() > MAX_TIMER_RATIO * millis.getMin();
+        if (differ || 1_000 * millis.getMax() > bound.timerMicros()) {
             throw new Violation(
                     Invariant.SHORT_TIMERS,
                     "the view timers of honest validators last " + millis.getMin() + " to " + millis.getMax()

@@ -11,6 +11,7 @@ import io.quorate.simulator.scheme.MemberKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -18,11 +19,12 @@ import java.util.TreeSet;
 
 /**
  * An honest member that writes at a fixed rate through its own node, and counts the needless refusals (simulation.md, Invariants). A
- * refusal is needless if honest leaders then work off all that the member has pending within half of the wait that the node accepts.
+ * refusal is needless if all that the member has pending is then final within half of the wait that the node accepts. That time begins
+ * with the next view of an honest leader.
  */
 final class SteadyLoad {
     /** Simulating a write is costly, so the load ends after this time even if the run goes on. */
-    static final long DURATION_MICROS = 20_000_000;
+    static final long DURATION_MICROS = 15_000_000;
 
     /** It is honest in every plan, and has no slow step of its own. */
     private static final int MEMBER = 2;
@@ -38,18 +40,15 @@ final class SteadyLoad {
     private final World world;
     private final Set<TransactionId> unanswered = new TreeSet<>();
 
-    /** The times of the refusals that have followed each accepted write, counted in {@link #honestMicros}. */
+    /** The times of the refusals that have followed each accepted write. */
     private final Map<TransactionId, List<Long>> refusalsAfter = new TreeMap<>();
+
+    /** The times at which the member's node has entered the views, and whether their leaders are honest. */
+    private final NavigableMap<Long, Boolean> views = new TreeMap<>();
 
     private Optional<TransactionId> lastAccepted = Optional.empty();
     private long offered;
     private long needless;
-
-    /** The time that the member's node has spent in the views of honest leaders, before its current view. */
-    private long earlierHonestMicros;
-
-    private long viewBegan;
-    private boolean isLeaderHonest;
 
     SteadyLoad(World world) {
         this.world = world;
@@ -82,21 +81,25 @@ final class SteadyLoad {
         if (rejection.isEmpty()) {
             lastAccepted = Optional.of(write);
         } else if (BacklogLimit.isRefusal(rejection.get())) {
-            lastAccepted.ifPresent(last ->
-                    refusalsAfter.computeIfAbsent(last, _ -> new ArrayList<>()).add(honestMicros()));
+            lastAccepted.ifPresent(last -> refusalsAfter
+                    .computeIfAbsent(last, _ -> new ArrayList<>())
+                    .add(world.queue().now()));
         }
-    }
-
-    private long honestMicros() {
-        return earlierHonestMicros + (isLeaderHonest ? world.queue().now() - viewBegan : 0);
     }
 
     void entered(SimulatedNode node, int leader) {
-        if (node.number() == MEMBER) {
-            earlierHonestMicros = honestMicros();
-            viewBegan = world.queue().now();
-            isLeaderHonest = world.scenario().isHonest(leader);
+        if (node.number() == MEMBER && world.scenario().onlyTimely().isPresent()) {
+            views.put(world.queue().now(), world.scenario().isHonest(leader));
         }
+    }
+
+    /** Returns the first moment from a time on that lies in a view of an honest leader. */
+    private long honestFrom(long micros) {
+        return views.tailMap(views.floorKey(micros), true).entrySet().stream()
+                .filter(Map.Entry::getValue)
+                .findFirst()
+                .map(view -> Math.max(micros, view.getKey()))
+                .orElse(micros);
     }
 
     void finalized(SimulatedNode node, Block block) {
@@ -106,7 +109,7 @@ final class SteadyLoad {
         for (Transaction write : block.transactions()) {
             needless += Optional.ofNullable(refusalsAfter.remove(write.id())).stream()
                     .flatMap(List::stream)
-                    .filter(refused -> honestMicros() - refused < QUICK_MICROS)
+                    .filter(refused -> world.queue().now() - honestFrom(refused) < QUICK_MICROS)
                     .count();
         }
     }

@@ -215,10 +215,13 @@ final class TimelyPhase {
         restartedBy = at + 1_000 * scenario.downMillis() + 1;
     }
 
-    /** Waits until a write is final on a node. Returns the bound if that is exceeded. */
+    /** Waits until a write is final on a node, or on any if that node is too slow to follow. Returns the bound if that is exceeded. */
     private Optional<String> awaitBound(TransactionId write, SimulatedNode node) {
         long begin = world.queue().now();
-        BooleanSupplier isFinal = () -> node.store().locate(write).isPresent();
+        BooleanSupplier isFinal = world.mayStayBehind(node)
+                ? () -> world.checker().isFinal(write)
+                : () -> node.store().locate(write).isPresent();
+        bound.allowForLag();
         long allowed = 0;
         while (allowed < bound.micros() && !isFinal.getAsBoolean()) {
             allowed = bound.micros();

@@ -266,7 +266,7 @@ final class VirtualThreads {
         node.steps()
                 .runStep(
                         replica,
-                        inputs -> inbox.takeStep(this::takeDueTimers, input -> {
+                        inputs -> inbox.takeStep(this::takeDueTimers, replica::longStepNanos, input -> {
                             verification.check(input);
                             inputs.accept(input);
                         }));

@@ -52,6 +52,8 @@ import java.util.stream.Stream;
 final class World implements NodeRoles, CheckedCluster {
     static final MempoolConfig MEMPOOL = new MempoolConfig(5_000, 16 << 20, 2_000);
 
+    private static final long LONGEST_SYNC_TO_CATCH_UP_MICROS = 1_000_000;
+
     /** network.md: a connection that is silent for so long is closed, and messages on their way are lost. */
     private static final long IDLE_TIMEOUT_MICROS = 20_000_000;
 
@@ -320,6 +322,13 @@ final class World implements NodeRoles, CheckedCluster {
     boolean blocksReplicaOf(SimulatedNode node) {
         return Stream.of(Fault.Step.EXECUTION, Fault.Step.SYNC, Fault.Step.SIGNATURE)
                 .anyMatch(step -> slowMicros(node, step) > 0);
+    }
+
+    /** Whether a step of a node is so slow that it may never catch up (liveness.md, Conditions of the bound). */
+    boolean mayStayBehind(SimulatedNode node) {
+        return slowMicros(node, Fault.Step.SYNC) > LONGEST_SYNC_TO_CATCH_UP_MICROS
+                || slowMicros(node, Fault.Step.SIGNATURE)
+                        > 1_000 * scenario.chain().deltaMillis();
     }
 
     Clients clients() {

@@ -1,6 +1,7 @@
 package io.quorate.simulator.cluster;
 
 import io.quorate.protocol.replica.ReplicaSnapshot;
+import java.util.LongSummaryStatistics;
 import java.util.stream.LongStream;
 
 /** The time within which a write must be final (guarantees.md, The bound on writes), and what else follows from the slowest step. */
@@ -19,6 +20,7 @@ final class WriteBound {
 
     private final World world;
     private long inheritedTimerMicros;
+    private long behindMicros;
 
     WriteBound(World world) {
         this.world = world;
@@ -33,6 +35,21 @@ final class WriteBound {
                 .forEach(timer -> inheritedTimerMicros = Math.max(inheritedTimerMicros, 1_000 * timer.toMillis()));
     }
 
+    /** A validator that may stay behind does so while its vote is not needed. Its catching up then counts as a step. */
+    void allowForLag() {
+        LongSummaryStatistics heads = world.honest().stream()
+                .mapToLong(node -> node.store()
+                        .head()
+                        .orElseThrow()
+                        .block()
+                        .header()
+                        .time()
+                        .millis())
+                .summaryStatistics();
+        behindMicros =
+                world.honest().stream().anyMatch(world::mayStayBehind) ? 1_000 * (heads.getMax() - heads.getMin()) : 0;
+    }
+
     long micros() {
         long delta = 1_000 * world.scenario().chain().deltaMillis();
         long sending = world.diameter() * world.sendingMicros();
@@ -43,7 +60,7 @@ final class WriteBound {
         long inherited = inheritedTimerMicros > DELTAS_WITHOUT_FAULTS * delta ? inheritedTimerMicros / 2 : 0;
         // A restart is the time for which the node is down, and as long again for its start.
         long step = Math.max(
-                slowestStepMicros(),
+                Math.max(slowestStepMicros(), behindMicros),
                 Math.max(inherited, 2_000 * world.scenario().downMillis()));
         return world.scenario().nodes() * (DELTAS_PER_VALIDATOR * delta + STEPS_PER_VALIDATOR * step);
     }

@@ -41,7 +41,7 @@ public final class Harm implements RunObserver {
         LOST_VIEWS("Honest leaders lost %.0f views.", 1),
         /** The slowest write, as a share of its bound. */
         WRITE("A write took %.0f %% of its bound.", 100),
-        /** The longest view timer of an honest validator, in a run without restarts. */
+        /** The longest view timer of an honest validator, in a run without restarts and slow steps. */
         TIMER("The longest view timer lasted %.0f Delta.", 1),
         /** The greatest ratio between the view timers of two honest validators, in such a run. */
         DRIFT("The view timers differed by a factor of %.1f.", 1),
@@ -121,11 +121,8 @@ public final class Harm implements RunObserver {
         control = Optional.of(calm);
     }
 
-    /** Whether a step takes longer than Delta. */
     boolean hasSlowStep() {
-        return scenario.slowStep()
-                .filter(slow -> slow.millis() > scenario.chain().deltaMillis())
-                .isPresent();
+        return scenario.hasStepBeyondDelta();
     }
 
     boolean hasSteadyLoad() {

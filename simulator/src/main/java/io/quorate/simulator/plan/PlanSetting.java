@@ -27,7 +27,7 @@ public enum PlanSetting {
     EPOCH_MS("An epoch lasts %d ms.", 1_000, 3_600_000, List.of(3_600_000L, 3_000L, 10_000L)),
     WRITES_PER_SECOND("Clients submit %d transactions a second.", 0, 100, List.of(0L, 1L, 10L)),
     STEADY_PER_SECOND(
-            "One member writes up to %d values a second during the first 20 s of the timed writes.",
+            "One member writes up to %d values a second during the first 15 s of the timed writes.",
             0, 2_000, List.of(0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 700L, 2_000L)),
     TURNS("These go on for %d turns of each validator.", 1, 1_000, List.of(4L, 4L, 4L, 12L)),
     PAUSE_MS(

@@ -145,6 +145,11 @@ public record Scenario(
         return fault(Fault.SlowStep.class);
     }
 
+    /** Whether that step takes longer than Delta. */
+    public boolean hasStepBeyondDelta() {
+        return slowStep().filter(slow -> slow.millis() > chain().deltaMillis()).isPresent();
+    }
+
     /** The number of restarts during the timed writes. */
     public int restarts() {
         return fault(Fault.Restarts.class).map(Fault.Restarts::count).orElse(0);

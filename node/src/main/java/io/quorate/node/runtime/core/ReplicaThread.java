@@ -66,7 +66,7 @@ public final class ReplicaThread {
             while (!stopping) {
                 boolean busy = !inbox.isEmpty() || timers.nanosToNext(MAX_WAIT_NANOS) == 0;
                 if (busy) {
-                    replica.step(now(), inputs -> inbox.takeStep(timers::takeDue, inputs));
+                    replica.step(now(), inputs -> inbox.takeStep(timers::takeDue, replica::longStepNanos, inputs));
                     publishPosition();
                 }
                 unpublished |= busy;

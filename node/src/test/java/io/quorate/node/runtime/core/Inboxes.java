@@ -19,7 +19,7 @@ public final class Inboxes {
             Thread.yield();
         }
         List<Input> inputs = new ArrayList<>();
-        inbox.takeStep(List::of, inputs::add);
+        inbox.takeStep(List::of, () -> 0, inputs::add);
         assertThat(inputs).isNotEmpty();
         return inputs;
     }

@@ -1,12 +1,9 @@
 package io.quorate.system.support;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 
 /** Delays each sync of a process that has this {@link #environment}, through a preloaded library. It needs Linux and gcc. */
@@ -28,14 +25,9 @@ public final class SlowDisk {
     private final Path marker;
 
     public SlowDisk(Path directory, Duration sync) throws IOException, InterruptedException {
-        this.library = directory.resolve("shim.so");
+        this.library = PreloadedLibrary.build(
+                directory.resolve("shim.so"), SHIM.replace("MILLIS", Long.toString(sync.toMillis())));
         this.marker = directory.resolve("slow");
-        String gcc = Programs.require("gcc", "apt-get install gcc libc6-dev").toString();
-        Programs.Ran built = Programs.run(
-                directory,
-                SHIM,
-                List.of(gcc, "-shared", "-fPIC", "-DMILLIS=" + sync.toMillis(), "-xc", "-o", library.toString(), "-"));
-        assertThat(built.status()).as(built.toString()).isZero();
     }
 
     public Map<String, String> environment() {

@@ -23,7 +23,7 @@ final class PaceCheck {
     /** When the chain was first seen at each of some heights. */
     private final NavigableMap<Long, Long> reached = new TreeMap<>();
 
-    /** The lag that each node may still have from the time for which it was down. */
+    /** The lag that each node may still have from the time for which it, or one of its sentries, was down. */
     private final Map<Integer, Long> excusedMicros = new TreeMap<>();
 
     PaceCheck(World world, WriteBound bound) {
@@ -45,7 +45,7 @@ final class PaceCheck {
     private void checkLag(SimulatedNode node) {
         Map.Entry<Long, Long> lacked = reached.higherEntry(node.store().height().number());
         long lag = lacked == null ? 0 : world.queue().now() - lacked.getValue();
-        long excused = node.isRunning()
+        long excused = isReachable(node)
                 ? Math.max(0, excusedMicros.getOrDefault(node.number(), 0L) - PERIOD_MICROS / SECONDS_PER_GAIN)
                 : lag;
         excusedMicros.put(node.number(), excused);
@@ -55,6 +55,13 @@ final class PaceCheck {
                     Invariant.CATCH_UP,
                     "node " + node.number() + " is " + lag / 1_000 + " ms behind, and does not gain");
         }
+    }
+
+    private boolean isReachable(SimulatedNode node) {
+        return node.isRunning()
+                && world.honest().stream()
+                        .filter(sentry -> sentry.isFullNode() && sentry.member() == node.member())
+                        .allMatch(SimulatedNode::isRunning);
     }
 
     private void checkTimers() {

@@ -101,6 +101,7 @@ final class HttpEndpoint {
      * @throws IOException a {@link ConnectException}, an {@link HttpConnectTimeoutException} or an {@link AccessException} if
      *     nothing was sent, and an {@link HttpTimeoutException} if the response is not complete in time
      */
+    @SuppressWarnings("UndefinedEquals") // futures are compared by identity
     Response post(byte[] json, String query, Duration limit) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();
         CompletableFuture<Boolean> exchange = failingAfter(limit.toNanos(), TimeUnit.NANOSECONDS);

@@ -36,7 +36,7 @@ public final class HttpSocket implements AutoCloseable {
 
     private static DefaultBHttpClientConnection boundTo(Socket socket) throws IOException {
         DefaultBHttpClientConnection connection = new DefaultBHttpClientConnection(LIMITS) {
-            /** The library would close the socket after a failed write, and so drop a response that has arrived. */
+            // The library would close the socket after a failed write, and so drop a response that has arrived.
             @Override
             public void close(CloseMode mode) {}
         };

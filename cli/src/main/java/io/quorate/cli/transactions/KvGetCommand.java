@@ -25,7 +25,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** {@code quorate kv get}. */
 @Command(
@@ -96,7 +95,7 @@ final class KvGetCommand implements Callable<Integer> {
                             .put("key", key)
                             .put("absent", true)
                             .put("proven", true)
-                            .<JsonNode>set("asOf", Json.of(asOf)),
+                            .set("asOf", Json.of(asOf)),
                     terminal);
             throw OperatorException.failure(
                     "the key " + Quoted.of(key) + " has no value, as proven for block " + block.height());

@@ -20,7 +20,6 @@ import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate verify --request}: whether a receipt shows that an artifact is approved. */
 @Command(
@@ -129,9 +128,8 @@ final class ApprovalReceiptCheck implements ReceiptCheck {
     private static void print(ApprovalReport approval, ReceiptReport report) {
         Terminal terminal = report.terminal();
         if (report.json()) {
-            terminal.print(approval.json()
-                    .<ObjectNode>setAll(report.described(approval.outcome()))
-                    .toPrettyString());
+            terminal.print(
+                    approval.json().setAll(report.described(approval.outcome())).toPrettyString());
             return;
         }
         terminal.show(approval.verdict());

@@ -36,6 +36,7 @@ def test_silent_addresses_leave_time_for_the_others(
     url = f"http://localhost:{port}"
     if proxied:
         monkeypatch.setenv("http_proxy", url)
+        monkeypatch.setenv("no_proxy", "other.example")
         url = "http://node.example"
 
     assert connect(url).log(LOG).read(timeout=20).newest == 1

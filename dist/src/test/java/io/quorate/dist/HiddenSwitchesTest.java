@@ -36,6 +36,7 @@ class HiddenSwitchesTest {
                 .isSubsetOf(
                         "CredentialOptions: getenv()",
                         "Credentials: getenv()", // the trusted network
+                        "LaunchOptions: getenv()", // the settings of a node
                         "Main: getenv(\"HOME\")",
                         "QuorateBuilder: getenv()", // the profiles
                         "RpcConnection: getenv()", // the trusted network

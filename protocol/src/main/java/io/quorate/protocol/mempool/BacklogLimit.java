@@ -14,7 +14,6 @@ import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -57,7 +56,6 @@ public final class BacklogLimit implements Observer {
     private final Supplier<Backlog> backlog;
     private final Function<Transaction, Optional<Share>> shares;
     private final LongSupplier nanos;
-    private final LongAdder refusals = new LongAdder();
 
     // written only by the replica's thread
     private volatile long lastBlockAt;
@@ -69,6 +67,7 @@ public final class BacklogLimit implements Observer {
     // guarded by this
     private long longSince;
     private long lastLongAt;
+    private long refusals;
 
     /**
      * Creates the limit of an idle network.
@@ -101,7 +100,7 @@ public final class BacklogLimit implements Observer {
         if (ahead < MIN_LIMIT || ahead < (isBurstOver() ? limit : capacity)) {
             return Optional.empty();
         }
-        refusals.increment();
+        countRefusal();
         return Optional.of(nanos.getAsLong() - lastBlockAt > MAX_GAP.toNanos() ? STUCK : FULL);
     }
 
@@ -123,8 +122,12 @@ public final class BacklogLimit implements Observer {
     }
 
     /** Returns how many transactions of clients this limit or the mempool has refused for a long backlog. */
-    public long refusals() {
-        return refusals.sum();
+    public synchronized long refusals() {
+        return refusals;
+    }
+
+    private synchronized void countRefusal() {
+        refusals++;
     }
 
     @Override
@@ -132,7 +135,7 @@ public final class BacklogLimit implements Observer {
         // A full lane has the same codes, and is no overload.
         if (rejection.filter(BacklogLimit::isForLackOfRoom).isPresent()
                 && backlog.get().longest() >= MIN_LIMIT) {
-            refusals.increment();
+            countRefusal();
         }
     }
 

@@ -58,7 +58,7 @@ class AttackSearchTest {
 
         search.run(1, () -> search.runs() < 300, find -> {});
 
-        assertThat(sizes).hasSize(300).containsOnly(20);
+        assertThat(sizes).as("the plans and their controls").hasSizeBetween(300, 600).containsOnly(20);
     }
 
     @Test

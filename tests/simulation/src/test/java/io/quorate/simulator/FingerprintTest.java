@@ -44,7 +44,7 @@ class FingerprintTest {
     /** A change of the protocol or the simulator may change this run, and then needs a new pin. A new Java must not. */
     @Test
     void thisJavaGivesThePinnedRun() {
-        assertThat(EXPECTED).startsWith("305 f1bd35403922cdc3", "93 18379");
+        assertThat(EXPECTED).startsWith("305 332f437b2428d219", "92 13188");
     }
 
     private static List<String> fingerprintsWith(String... flags) throws IOException, InterruptedException {

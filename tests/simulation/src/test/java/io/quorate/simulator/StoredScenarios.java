@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Scenarios as JSON files. Unlike a seed, a file keeps its meaning when the generator changes. */
@@ -33,6 +34,7 @@ public final class StoredScenarios {
             .registerSubtypes(Motion.class.getPermittedSubclasses())
             .changeDefaultVisibility(visible -> visible.withIsGetterVisibility(Visibility.NONE))
             .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
+            .disable(EnumFeature.READ_ENUMS_USING_TO_STRING, EnumFeature.WRITE_ENUMS_USING_TO_STRING)
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             // A component that was added after a file was stored is zero or false in it.
             .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)

@@ -349,8 +349,8 @@ class SimulateCommandTest {
         assertThat(commandResult.out())
                 .contains("A message takes up to 62 ms.")
                 .contains("It withholds every proposal of its own from the validator that leads after it.")
-                // Without the attack, that is the quarter of Delta which a message takes.
-                .containsPattern("An honest node lacked a final block for (0\\.[5-9]|[1-9]\\.)\\d+ Delta")
+                // Without the attack, that is 0.
+                .containsPattern("Honest nodes spent [1-9]\\d*\\.\\d bytes for each byte of the attack")
                 .contains("ALL INVARIANTS HELD");
         assertThat(run("replay", trace).out()).startsWith("The run matches the trace");
     }

@@ -62,7 +62,7 @@ public enum PlantedBug implements Plantable {
             replace("protocol.consensus.Consensus", "onProposal", "java.util.stream.Stream", "allMatch", "yes"),
             leaveOut("protocol.consensus.ProposalAssembler", "adopt", "protocol.consensus.ViewState", "hasProposal"),
             replace("protocol.consensus.ProposalAssembler", "adopt", "java.util.List", "size", "one"),
-            replace("protocol.consensus.ProposalAssembler", "adopt", "java.util.List", "get", "last"),
+            replace("protocol.consensus.ProposalAssembler", "adopt", "java.util.List", "getFirst", "last"),
             advise("protocol.safety.SafetyRules", "check", PlantedAdvice.Nothing.class)),
     NOTARIZES_AFTER_NULLIFY(
             "a view that it nullified is notarized",

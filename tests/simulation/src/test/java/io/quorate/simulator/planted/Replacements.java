@@ -50,7 +50,7 @@ public final class Replacements {
     }
 
     /** Returns the last element for any index. */
-    public static Object last(List<?> list, int index) {
-        return list.get(list.size() - 1);
+    public static Object last(List<?> list) {
+        return list.getLast();
     }
 }

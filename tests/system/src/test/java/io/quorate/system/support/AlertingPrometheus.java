@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /** A real Prometheus that scrapes nodes and evaluates our alerts every second. Its instances have the nodes' names. */
@@ -59,7 +60,7 @@ public final class AlertingPrometheus implements AutoCloseable {
                             .body());
             assertThat(answer.path("status").asString()).as("%s", answer).isEqualTo("success");
             return answer.at("/data/result");
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             return Rpc.JSON.createArrayNode();
         }
     }

@@ -371,7 +371,8 @@ class CometRpcServerTest {
         String longest = "x".repeat(BatchFormat.MAX_TX_BYTES);
         List<String> batch =
                 List.of(request(7, "broadcast_tx_sync", tx(longest)), "5", request(8, "broadcast_tx_async", tx("b")));
-        assertThat(json(post("", batch.toString()).join().body()).findValuesAsString("id"))
+        assertThat(json(post("", batch.toString()).join().body()).findValues("id"))
+                .map(JsonNode::toString)
                 .containsExactly("7", "null", "8");
         assertThat(adapter.submitted).containsExactly("a=1", "a=1", longest, "b");
     }

@@ -294,7 +294,7 @@ class PolicyMethodsTest extends ApprovalFixture {
                     raw("approvals.list", "'policy':'alice/releases','after':'" + text + "'"),
                     raw("approvals.policy", "'policy':'alice/" + text + "'"),
                     raw("chain.receipt", "'policy':'" + policy.pin() + "','request':'" + text + "'"))) {
-                assertThat(answer.at("/error/code").intValue())
+                assertThat(answer.at("/error/code").intValue(0))
                         .as("%s", answer)
                         .isNotEqualTo(ErrorCode.INTERNAL_ERROR.number());
                 assertThat(answer.toString()).doesNotContain("later pin");

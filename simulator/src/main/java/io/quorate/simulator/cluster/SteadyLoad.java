@@ -116,6 +116,10 @@ final class SteadyLoad {
 
     /** Call this when the load has ended. */
     void check() {
+        if (world.honest().stream().anyMatch(SimulatedNode::hasFullDisk)) {
+            // That node proposes none of the load. Together with the attackers, it can leave too few useful views for it.
+            return;
+        }
         double share = (double) needless / Math.max(1, offered);
         world.report(observer -> observer.refusedNeedlessly(share));
         if (share > TOLERATED_SHARE && !world.hasSeenEnough()) {

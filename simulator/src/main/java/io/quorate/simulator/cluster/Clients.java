@@ -444,7 +444,6 @@ final class Clients implements ClientContext {
     // ---- events of nodes
 
     void entered(SimulatedNode node, Round round, int leader) {
-        steadyLoad.entered(node, leader);
         if (scenario.clientLoad().demo() && leader == node.validator() && round.isAfter(latestLeaderRound)) {
             latestLeaderRound = round;
             String value = Long.toString(scenario.seed() + sentValues);

@@ -1,5 +1,6 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.mempool.BacklogLimit;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Rejection;
@@ -11,7 +12,6 @@ import io.quorate.simulator.scheme.MemberKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,8 +19,7 @@ import java.util.TreeSet;
 
 /**
  * An honest member that writes at a fixed rate through its own node, and counts the needless refusals (simulation.md, Invariants). A
- * refusal is needless if all that the member has pending is then final within half of the wait that the node accepts. That time begins
- * with the next view of an honest leader.
+ * refusal is needless if little then becomes final up to the last write that the member has pending.
  */
 final class SteadyLoad {
     /** Simulating a write is costly, so the load ends after this time even if the run goes on. */
@@ -30,9 +29,11 @@ final class SteadyLoad {
     private static final int MEMBER = 2;
 
     private static final long BATCH_MICROS = 20_000;
-    private static final long QUICK_MICROS = 1_000_000;
 
-    /** A node first has to measure what the network can do. */
+    /** A node only estimates a backlog, and must accept a third more than this. */
+    private static final int SHORT_BACKLOG = 750;
+
+    /** A node cannot know which of the transactions that it holds will reach a leader. */
     private static final double TOLERATED_SHARE = 0.1;
 
     private static final int KEYS = 100;
@@ -40,12 +41,10 @@ final class SteadyLoad {
     private final World world;
     private final Set<TransactionId> unanswered = new TreeSet<>();
 
-    /** The times of the refusals that have followed each accepted write. */
+    /** For the refusals that have followed each accepted write, the weight that was final then, less the unanswered writes. */
     private final Map<TransactionId, List<Long>> refusalsAfter = new TreeMap<>();
 
-    /** The times at which the member's node has entered the views, and whether their leaders are honest. */
-    private final NavigableMap<Long, Boolean> views = new TreeMap<>();
-
+    private long finalWeight;
     private Optional<TransactionId> lastAccepted = Optional.empty();
     private long offered;
     private long needless;
@@ -83,43 +82,25 @@ final class SteadyLoad {
         } else if (BacklogLimit.isRefusal(rejection.get())) {
             lastAccepted.ifPresent(last -> refusalsAfter
                     .computeIfAbsent(last, _ -> new ArrayList<>())
-                    .add(world.queue().now()));
+                    .add(finalWeight - unanswered.size()));
         }
-    }
-
-    void entered(SimulatedNode node, int leader) {
-        if (node.number() == MEMBER && world.scenario().onlyTimely().isPresent()) {
-            views.put(world.queue().now(), world.scenario().isHonest(leader));
-        }
-    }
-
-    /** Returns the first moment from a time on that lies in a view of an honest leader. */
-    private long honestFrom(long micros) {
-        return views.tailMap(views.floorKey(micros), true).entrySet().stream()
-                .filter(Map.Entry::getValue)
-                .findFirst()
-                .map(view -> Math.max(micros, view.getKey()))
-                .orElse(micros);
     }
 
     void finalized(SimulatedNode node, Block block) {
-        if (node.number() != MEMBER || refusalsAfter.isEmpty()) {
+        if (node.number() != MEMBER) {
             return;
         }
         for (Transaction write : block.transactions()) {
+            finalWeight += Backlog.weight(write);
             needless += Optional.ofNullable(refusalsAfter.remove(write.id())).stream()
                     .flatMap(List::stream)
-                    .filter(refused -> world.queue().now() - honestFrom(refused) < QUICK_MICROS)
+                    .filter(before -> finalWeight - before < SHORT_BACKLOG)
                     .count();
         }
     }
 
     /** Call this when the load has ended. */
     void check() {
-        if (world.honest().stream().anyMatch(SimulatedNode::hasFullDisk)) {
-            // That node proposes none of the load. Together with the attackers, it can leave too few useful views for it.
-            return;
-        }
         double share = (double) needless / Math.max(1, offered);
         world.report(observer -> observer.refusedNeedlessly(share));
         if (share > TOLERATED_SHARE && !world.hasSeenEnough()) {

@@ -42,10 +42,21 @@ public record Backlog(SortedMap<String, Member> members, int longest) {
      * The pending transactions of one member.
      *
      * @param weight of those that are not {@linkplain Mempool#setAside set aside}
-     * @param busyKeys the same for each key that has at least {@link #BUSY}
+     * @param cost what those take of a block, by which the members take turns
+     * @param busyKeys the weight for each key that has at least {@link #BUSY}
      * @param setAside the weight of the others, for each key that has so much of them. It counts only against that key
      */
-    public record Member(int weight, SortedMap<PublicKey, Integer> busyKeys, SortedMap<PublicKey, Integer> setAside) {
+    public record Member(
+            int weight, long cost, SortedMap<PublicKey, Integer> busyKeys, SortedMap<PublicKey, Integer> setAside) {
+        double costOfWeight() {
+            return weight == 0 ? 1 : (double) cost / weight;
+        }
+
+        /** How much of it goes into blocks together with some weight of another member. Long transactions get fewer turns. */
+        int beside(int otherWeight, double otherCostOfWeight) {
+            return Math.min(weight, (int) Math.ceil(otherWeight * Math.min(1, otherCostOfWeight / costOfWeight())));
+        }
+
         /** At most so much of it comes before a new transaction of this key. */
         int aheadOf(PublicKey key) {
             int turns = busyKeys.getOrDefault(key, BUSY);
@@ -60,18 +71,12 @@ public record Backlog(SortedMap<String, Member> members, int longest) {
     /** About how much would go into blocks before a new transaction of a client. */
     public int aheadOf(Share share, PublicKey sender) {
         Optional<Member> own = Optional.ofNullable(members.get(share.member())).filter(any -> !share.lane());
-        return aheadOf(
-                members,
-                own.map(member -> member.aheadOf(sender)).orElse(0),
-                own.map(Member::weight).orElse(0));
-    }
-
-    /** @param ahead how much of the {@code own} weight of the sender's member comes first */
-    private static int aheadOf(SortedMap<String, Member> members, int ahead, int own) {
-        int turns = ahead + 1;
-        int all = members.values().stream()
-                .mapToInt(member -> Math.min(turns, member.weight()))
-                .sum();
-        return ahead + all - Math.min(turns, own);
+        int ahead = own.map(member -> member.aheadOf(sender)).orElse(0);
+        double costOfWeight = own.map(Member::costOfWeight).orElse(1.0);
+        return ahead
+                + members.entrySet().stream()
+                        .filter(other -> own.isEmpty() || !other.getKey().equals(share.member()))
+                        .mapToInt(other -> other.getValue().beside(ahead + 1, costOfWeight))
+                        .sum();
     }
 }

@@ -50,6 +50,7 @@ final class Source {
     private int count;
     private long bytes;
     private int weight;
+    private long cost;
     /** The sequence number at which the oldest transaction of a queue last left the pool. */
     private long servedAt;
 
@@ -65,6 +66,7 @@ final class Source {
         int added = Backlog.weight(entry.transaction());
         queue.weight += added;
         weight += added;
+        cost += entry.cost();
         count++;
         bytes += entry.transaction().size();
     }
@@ -85,6 +87,7 @@ final class Source {
         int removed = Backlog.weight(entry.transaction());
         queue.weight -= removed;
         weight -= removed;
+        cost -= entry.cost();
         count--;
         bytes -= entry.transaction().size();
     }
@@ -93,7 +96,9 @@ final class Source {
     void setAside(Entry entry, boolean isAside) {
         Queue queue = Objects.requireNonNull(queues.get(entry.transaction().sender()));
         if (isAside ? queue.setAside.add(entry.number()) : queue.setAside.remove(entry.number())) {
-            int moved = (isAside ? 1 : -1) * Backlog.weight(entry.transaction());
+            int sign = isAside ? 1 : -1;
+            cost -= sign * entry.cost();
+            int moved = sign * Backlog.weight(entry.transaction());
             queue.weightSetAside += moved;
             queue.weight -= moved;
             weight -= moved;
@@ -175,6 +180,6 @@ final class Source {
                 setAside.put(key, queue.weightSetAside);
             }
         });
-        return new Backlog.Member(weight, busyKeys, setAside);
+        return new Backlog.Member(weight, cost, busyKeys, setAside);
     }
 }

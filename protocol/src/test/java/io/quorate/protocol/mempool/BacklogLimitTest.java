@@ -43,7 +43,7 @@ class BacklogLimitTest {
 
     private Backlog pendingOfAcme() {
         Backlog.Member acme = new Backlog.Member(
-                pending.get(), new TreeMap<>(Map.of(SMALL.sender(), pending.get())), new TreeMap<>());
+                pending.get(), pending.get(), new TreeMap<>(Map.of(SMALL.sender(), pending.get())), new TreeMap<>());
         return Backlog.of(new TreeMap<>(Map.of("acme", acme)));
     }
 

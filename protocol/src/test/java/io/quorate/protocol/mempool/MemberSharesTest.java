@@ -209,6 +209,18 @@ class MemberSharesTest {
     }
 
     @Test
+    void longTransactionsOfAnotherMemberCountOnlyAsFarAsTheyGetTurns() {
+        add(400, honest, ACME);
+        PublicKey evil = key();
+        for (int i = 0; i < 20; i++) {
+            add(transaction(evil, List.of(new byte[50_000])), EVIL);
+        }
+
+        // Each takes as much of a block as 196 short ones, and weighs 25. So two of them go first.
+        assertThat(mempool.backlog().aheadOf(ACME, honest)).isBetween(400 + 2 * 25, 400 + 3 * 25);
+    }
+
+    @Test
     void longTransactionsAndManyOperationsMakeALongerBacklog() {
         Transaction large = transaction(stolen, List.of(new byte[50_000]));
         add(large, ACME);

@@ -37,7 +37,6 @@ class HiddenSwitchesTest {
                         "CredentialOptions: getenv()",
                         "Credentials: getenv()", // the trusted network
                         "LaunchOptions: getenv()", // the settings of a node
-                        "Main: getenv(\"HOME\")",
                         "QuorateBuilder: getenv()", // the profiles
                         "RpcConnection: getenv()", // the trusted network
                         "Session: getenv()", // the outgoing proxy

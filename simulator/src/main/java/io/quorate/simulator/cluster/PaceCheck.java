@@ -36,7 +36,8 @@ final class PaceCheck {
         reached.putIfAbsent(world.checker().height(), world.queue().now());
         world.honest().stream().filter(node -> !world.mayStayBehind(node)).forEach(this::checkLag);
         // A restart leaves a validator with the shortest timer, and a slow step raises the timers by itself.
-        if (world.statistics().crashes() == 0 && !world.scenario().hasStepBeyondDelta()) {
+        // Without any fault, no view may be lost at all, which is checked elsewhere.
+        if (world.statistics().crashes() == 0 && !world.scenario().hasStepBeyondDelta() && !world.isFaultFree()) {
             checkTimers();
         }
         world.queue().after(PERIOD_MICROS, this::start);

@@ -80,9 +80,8 @@ final class SteadyLoad {
         if (rejection.isEmpty()) {
             lastAccepted = Optional.of(write);
         } else if (BacklogLimit.isRefusal(rejection.get())) {
-            lastAccepted.ifPresent(last -> refusalsAfter
-                    .computeIfAbsent(last, _ -> new ArrayList<>())
-                    .add(finalWeight - unanswered.size()));
+            lastAccepted.ifPresent(last ->
+                    refusalsAfter.computeIfAbsent(last, _ -> new ArrayList<>()).add(finalWeight - unanswered.size()));
         }
     }
 

@@ -58,7 +58,10 @@ class AttackSearchTest {
 
         search.run(1, () -> search.runs() < 300, find -> {});
 
-        assertThat(sizes).as("the plans and their controls").hasSizeBetween(300, 600).containsOnly(20);
+        assertThat(sizes)
+                .as("the plans and their controls")
+                .hasSizeBetween(300, 600)
+                .containsOnly(20);
     }
 
     @Test

@@ -66,14 +66,12 @@ class ContainerTest {
 
     /** Java calls the home of such a user "?". */
     @Test
-    void userWithoutAPasswdEntryGetsItsHomeFromTheEnvironment() throws Exception {
+    void aUserWithoutAPasswdEntryAndWithoutHomeIsToldWhatToSet() throws Exception {
         Programs.Ran ran = Shell.in(directory).run("""
                 export _JAVA_OPTIONS='-Duser.home=?' XDG_DATA_HOME=
-                HOME=/home/any quorate --chain dev --print-config
                 env -u HOME quorate --chain dev --print-config
                 """);
 
-        assertThat(ran.out()).contains("# in /home/any/.local/share/quorate/");
         assertThat(ran.err()).contains("quorate: this user has no home directory: set HOME");
     }
 

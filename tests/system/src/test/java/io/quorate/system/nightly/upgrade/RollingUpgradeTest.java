@@ -40,7 +40,7 @@ class RollingUpgradeTest {
 
     /** With this Delta, a leader on a busy machine still proposes in time. Each put makes a block, so they are few. */
     private static final String MANIFEST = """
-            chain = { delta = "1s", epoch-duration = "10s" }
+            chain = { delta = "1s", epoch-duration = "10s", force = true }
             defaults = { release = "previous", settings = { snapshot-interval = 10 } }
             nodes = { validator-1 = {}, validator-2 = {}, validator-3 = {}, validator-4 = {} }
             loads.puts.pause-ms = 2000
@@ -231,7 +231,7 @@ class RollingUpgradeTest {
                 .as("what was removed from RPC, but for a deprecated field that no node sent")
                 .allMatch(name -> name.startsWith("system.instances result.instances[].vote"));
 
-        assertThat(OfferedNames.settings(previous.succeed("--print-config")))
+        assertThat(OfferedNames.settings(previous.succeed("--chain dev --print-config")))
                 .contains("chain", "signer")
                 .isSubsetOf(OfferedNames.settings(current.succeed("--chain dev --print-config")));
 

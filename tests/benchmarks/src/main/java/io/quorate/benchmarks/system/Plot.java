@@ -158,7 +158,7 @@ public final class Plot {
     }
 
     private static String compact(double value) {
-        // The compact format of Java 17 rounds numbers below a thousand to integers.
+        // The compact format rounds numbers below a thousand to integers.
         NumberFormat format = value < 1_000
                 ? NumberFormat.getInstance(Locale.US)
                 : NumberFormat.getCompactNumberInstance(Locale.US, NumberFormat.Style.SHORT);

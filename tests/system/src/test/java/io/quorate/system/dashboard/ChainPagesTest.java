@@ -304,10 +304,14 @@ class ChainPagesTest {
                     signed(List.of(KvCalls.put("alice/late", Bytes.ofText("x"))), Duration.ofSeconds(2));
             var refusal = alice.node().submit(transaction).get(1, TimeUnit.MINUTES);
             refusal.ifPresent(why -> assertThat(why.code()).isEqualTo("EXPIRED"));
-            // The mempool soon drops it, and on a busy machine before this call, from which the node learns its expiry.
+            // The node shows its mempool a little late. On a busy machine it may have dropped the transaction by then,
+            // and
+            // never learns its expiry.
             Map<String, String> asked = Map.of("id", transaction.id().toString(), "consistency", "stale");
-            if (rpc.result("tx.get", asked).path("status").asString().equals("PENDING")) {
-                return transaction;
+            while (System.currentTimeMillis() <= transaction.expiry().millis()) {
+                if (rpc.result("tx.get", asked).path("status").asString().equals("PENDING")) {
+                    return transaction;
+                }
             }
         }
         throw new AssertionError("no transaction was pending");

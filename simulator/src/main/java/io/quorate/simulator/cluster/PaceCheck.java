@@ -2,6 +2,10 @@ package io.quorate.simulator.cluster;
 
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -10,6 +14,7 @@ import java.util.TreeMap;
 /** Watches the view timers of the honest validators, and how far each honest node is behind (simulation.md, Invariants). */
 final class PaceCheck {
     private static final long PERIOD_MICROS = 250_000;
+    private static final int PERIODS_OF_THE_SHORTEST_TIMER = 6;
 
     /** One honest validator may have fallen before the others when all rise, and their timers also grow while nothing is final. */
     private static final int MAX_TIMER_RATIO = 4;
@@ -25,6 +30,9 @@ final class PaceCheck {
 
     /** The lag that each node may still have from the time for which it, or one of its sentries, was down. */
     private final Map<Integer, Long> excusedMicros = new TreeMap<>();
+
+    /** The last lengths of each validator's view timer. */
+    private final Map<Integer, Deque<Long>> timerMillis = new TreeMap<>();
 
     PaceCheck(World world, WriteBound bound) {
         this.world = world;
@@ -65,11 +73,26 @@ final class PaceCheck {
                         .allMatch(SimulatedNode::isRunning);
     }
 
+    /** Views can run ahead of a finalization that is one sync away. The timer then grows, and shrinks again before it could expire. */
+    private long lastingMillis(SimulatedNode node, Duration timer) {
+        Deque<Long> recent = timerMillis.computeIfAbsent(node.number(), _ -> new ArrayDeque<>());
+        recent.addLast(timer.toMillis());
+        if (recent.size() > PERIODS_OF_THE_SHORTEST_TIMER) {
+            recent.removeFirst();
+        }
+        return Collections.min(recent);
+    }
+
     private void checkTimers() {
         LongSummaryStatistics millis = world.honest().stream()
                 .filter(node -> !node.isFullNode())
-                .flatMap(node -> node.replica().stream())
-                .mapToLong(replica -> replica.snapshot().viewTimer().toMillis())
+                .flatMap(node ->
+                        node
+                                .replica()
+                                .map(replica ->
+                                        lastingMillis(node, replica.snapshot().viewTimer()))
+                                .stream())
+                .mapToLong(Long::longValue)
                 .summaryStatistics();
         world.report(observer -> observer.timed(1_000 * millis.getMin(), 1_000 * millis.getMax()));
         boolean differ = millis.getMax() > MAX_TIMER_RATIO * millis.getMin();

@@ -153,9 +153,9 @@ final class Connections implements Network {
         }
     }
 
-    /** A connected peer with which this node has not exchanged evidence of an offence, in either direction. */
+    /** A connected honest peer with which this node has not exchanged evidence of an offence, in either direction. */
     Optional<Integer> peerWithout(Offence offence) {
-        return evidenceDeliveries.peerWithout(offence, connected);
+        return evidenceDeliveries.peerWithout(offence, connected.stream().filter(world.scenario()::isHonest));
     }
 
     @Override

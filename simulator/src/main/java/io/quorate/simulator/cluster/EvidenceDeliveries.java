@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Records which evidence one node has exchanged with each peer. Without this check a run would hardly notice missing
@@ -44,9 +45,8 @@ final class EvidenceDeliveries {
     }
 
     /** A connected peer with which evidence of an offence was not exchanged, in either direction. */
-    Optional<Integer> peerWithout(Offence offence, BitSet connected) {
-        return connected.stream()
-                .filter(expected::get)
+    Optional<Integer> peerWithout(Offence offence, IntStream peers) {
+        return peers.filter(expected::get)
                 .filter(peer -> !offence.isIn(shared.getOrDefault(peer, Collections.emptySet())))
                 .boxed()
                 .findFirst();

@@ -37,6 +37,7 @@ public record Plan(Map<PlanSetting, Long> settings, List<BehaviorKind> behaviors
     private static final long LEAST_STAKE = 100;
     private static final long STEPS_PER_VIEW = 6;
     private static final long SYNCS_PER_EPOCH = 10;
+    private static final long MILLIS_PER_FAULTY_LEADER = 60_000;
 
     /** No simulated validator of a plan has a snapshot to offer. */
     private static final Rule HARMLESS = Rule.parse("withhold snapshot");
@@ -168,13 +169,15 @@ public record Plan(Map<PlanSetting, Long> settings, List<BehaviorKind> behaviors
 
     /**
      * consensus.md, Timers: only long epochs let the timer grow beyond 30 s, which a view with several slow steps needs. A node that
-     * catches up also syncs in each epoch.
+     * catches up also syncs in each epoch. A leader with a full disk proposes no write, so it could help the attackers to fill a short one.
      */
     private long epochMillis(int validators) {
         long view = STEPS_PER_VIEW
                 * slowSteps(settings).stream().mapToLong(Fault.SlowStep::millis).sum();
         return Math.max(
-                Math.max(get(PlanSetting.EPOCH_MS), SYNCS_PER_EPOCH * get(PlanSetting.SYNC_MS)),
+                Math.max(
+                        Math.max(get(PlanSetting.EPOCH_MS), MILLIS_PER_FAULTY_LEADER * get(PlanSetting.FULL_DISKS)),
+                        SYNCS_PER_EPOCH * get(PlanSetting.SYNC_MS)),
                 view > ConsensusConfig.USUAL_TIMER_LIMIT.toMillis() ? view * validators / 2 : 0);
     }
 

@@ -92,7 +92,8 @@ class RefusingLeaderTest {
                 .validators("alice", "bob", "charlie", "dave")
                 .absent("charlie", "dave")
                 .production()
-                .genesis(json -> json.put("delta", "250ms").put("blockInterval", "3s"))
+                // The start may double the timers once. They must still expire before an idle leader proposes.
+                .genesis(json -> json.put("delta", "250ms").put("blockInterval", "5s"))
                 .prepare()) {
             cluster.start("alice");
             cluster.start("bob");

@@ -2,7 +2,6 @@ package io.quorate.simulator.cluster;
 
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -74,9 +73,9 @@ final class PaceCheck {
     }
 
     /** Views can run ahead of a finalization that is one sync away. The timer then grows, and shrinks again before it could expire. */
-    private long lastingMillis(SimulatedNode node, Duration timer) {
+    private long lastingMillis(SimulatedNode node) {
         Deque<Long> recent = timerMillis.computeIfAbsent(node.number(), _ -> new ArrayDeque<>());
-        recent.addLast(timer.toMillis());
+        recent.addLast(node.replica().orElseThrow().snapshot().viewTimer().toMillis());
         if (recent.size() > PERIODS_OF_THE_SHORTEST_TIMER) {
             recent.removeFirst();
         }
@@ -85,14 +84,8 @@ final class PaceCheck {
 
     private void checkTimers() {
         LongSummaryStatistics millis = world.honest().stream()
-                .filter(node -> !node.isFullNode())
-                .flatMap(node ->
-                        node
-                                .replica()
-                                .map(replica ->
-                                        lastingMillis(node, replica.snapshot().viewTimer()))
-                                .stream())
-                .mapToLong(Long::longValue)
+                .filter(node -> !node.isFullNode() && node.replica().isPresent())
+                .mapToLong(this::lastingMillis)
                 .summaryStatistics();
         world.report(observer -> observer.timed(1_000 * millis.getMin(), 1_000 * millis.getMax()));
         boolean differ = millis.getMax() > MAX_TIMER_RATIO * millis.getMin();

@@ -174,11 +174,11 @@ public record Plan(Map<PlanSetting, Long> settings, List<BehaviorKind> behaviors
     private long epochMillis(int validators) {
         long view = STEPS_PER_VIEW
                 * slowSteps(settings).stream().mapToLong(Fault.SlowStep::millis).sum();
-        return Math.max(
-                Math.max(
-                        Math.max(get(PlanSetting.EPOCH_MS), MILLIS_PER_FAULTY_LEADER * get(PlanSetting.FULL_DISKS)),
-                        SYNCS_PER_EPOCH * get(PlanSetting.SYNC_MS)),
-                view > ConsensusConfig.USUAL_TIMER_LIMIT.toMillis() ? view * validators / 2 : 0);
+        return Collections.max(List.of(
+                get(PlanSetting.EPOCH_MS),
+                MILLIS_PER_FAULTY_LEADER * get(PlanSetting.FULL_DISKS),
+                SYNCS_PER_EPOCH * get(PlanSetting.SYNC_MS),
+                view > ConsensusConfig.USUAL_TIMER_LIMIT.toMillis() ? view * validators / 2 : 0L));
     }
 
     /** Attackers among unequal validators usually have all the stake that the set tolerates, so that a quorum needs every honest one. */

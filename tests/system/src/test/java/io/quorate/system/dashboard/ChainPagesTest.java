@@ -304,14 +304,16 @@ class ChainPagesTest {
                     signed(List.of(KvCalls.put("alice/late", Bytes.ofText("x"))), Duration.ofSeconds(2));
             var refusal = alice.node().submit(transaction).get(1, TimeUnit.MINUTES);
             refusal.ifPresent(why -> assertThat(why.code()).isEqualTo("EXPIRED"));
-            // The node shows its mempool a little late. On a busy machine it may have dropped the transaction by then,
-            // and
-            // never learns its expiry.
+            // The node shows its mempool a little late. If it has dropped the transaction by then, that stays unknown.
             Map<String, String> asked = Map.of("id", transaction.id().toString(), "consistency", "stale");
-            while (System.currentTimeMillis() <= transaction.expiry().millis()) {
-                if (rpc.result("tx.get", asked).path("status").asString().equals("PENDING")) {
-                    return transaction;
-                }
+            Rpc.Check isPending =
+                    () -> rpc.result("tx.get", asked).path("status").asString().equals("PENDING");
+            rpc.await(
+                    "it is pending or has expired",
+                    () -> isPending.holds()
+                            || System.currentTimeMillis() > transaction.expiry().millis());
+            if (isPending.holds()) {
+                return transaction;
             }
         }
         throw new AssertionError("no transaction was pending");

@@ -59,6 +59,9 @@ final class BlockExecutor {
         /** It takes the block over its work limit. */
         record BlockFull() implements Exclusion {}
 
+        /** A transaction that it must follow has not executed. Later transactions may still be included. */
+        record Early() implements Exclusion {}
+
         /** The balance that must pay for it is used up. Later transactions may still be included. */
         record OverBudget(Rejection rejection) implements Exclusion {}
     }
@@ -108,6 +111,11 @@ final class BlockExecutor {
 
         // The price of a transaction covers this lookup.
         Sender sender = senders.getAfter(state, transaction.sender());
+        if (router.link(transaction, sender)
+                .filter(link -> link.isEarly().test(state, block.time()))
+                .isPresent()) {
+            return Optional.of(new Exclusion.Early());
+        }
         TransactionResult result = new TransactionExecutor(router, scope, transaction).execute(block, sender);
         // The first evidence of a block is exempt from the work limit, because verifying two certificates of a large
         // validator set can exceed that limit by itself.

@@ -27,6 +27,7 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Checks;
 import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.port.Application.Link;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.ExecutionTimer;
 import io.quorate.protocol.port.MerkleState;
@@ -245,18 +246,24 @@ public final class Chain implements Application {
             Optional<Exclusion> exclusion = block.tryInclude(transaction);
             if (exclusion.isPresent()) {
                 return new Outcome.Invalid(
-                        exclusion.get() instanceof Exclusion.OverBudget unpaid
-                                ? unpaid.rejection()
-                                : new Rejection(
+                        switch (exclusion.get()) {
+                            case Exclusion.OverBudget unpaid -> unpaid.rejection();
+                            case Exclusion.Early _ ->
+                                new Rejection(
+                                        BlockDefect.EARLY_TRANSACTION,
+                                        transaction + " comes before one that it must follow");
+                            case Exclusion.BlockFull _ ->
+                                new Rejection(
                                         BlockDefect.BLOCK_WORK_EXCEEDED,
                                         transaction + " takes the block over its limit of " + MAX_BLOCK_WORK
-                                                + " units of work"));
+                                                + " units of work");
+                        });
             }
         }
         return block.finish(rules.genesis(), openPeriod);
     }
 
-    /** Fills a leader's block. It omits what cannot be paid for, and what exceeds its member's share of the work. */
+    /** Fills a leader's block. It omits what is early, what cannot be paid for, and what exceeds its member's share of the work. */
     private static void fill(
             BlockExecutor block, Senders senders, List<Transaction> offered, LongSupplier workPerSource) {
         WorkShares shares = new WorkShares(offered, workPerSource, senders::share);
@@ -297,6 +304,11 @@ public final class Chain implements Application {
             @Override
             public Optional<Rejection> checkAdmission(BlockTime time, Transaction transaction) {
                 return admission.checkAdmission(senders, time, transaction);
+            }
+
+            @Override
+            public Optional<Link> link(Transaction transaction) {
+                return senders.modules().flatMap(router -> router.link(transaction, senders.get(transaction.sender())));
             }
         };
     }

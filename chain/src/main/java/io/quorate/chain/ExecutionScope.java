@@ -6,6 +6,7 @@ import io.quorate.chain.work.WorkMeter;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.port.StorageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,8 @@ final class ExecutionScope {
     private final Overlay state;
     private final List<Event> events = new ArrayList<>();
     private final ReadableState base;
-    private long prepaidBytes;
+    private long extraBytes;
+    private boolean chargedAsUsual;
     private @Nullable Overlay onFailure;
     private @Nullable Throwable readFailure;
 
@@ -29,16 +31,32 @@ final class ExecutionScope {
     }
 
     ExecutionScope(ReadableState base, WorkMeter meter) {
-        this.base = key -> read(base, key);
+        this.base = new Watched(base);
         this.state = new Overlay(this.base, meter);
     }
 
-    private Optional<byte[]> read(ReadableState base, StateKey key) {
-        try {
-            return base.get(key);
-        } catch (RuntimeException | Error e) {
-            readFailure = e;
-            throw e;
+    private final class Watched implements ReadableState {
+        private final ReadableState state;
+
+        Watched(ReadableState state) {
+            this.state = state;
+        }
+
+        @Override
+        public Optional<byte[]> get(StateKey key) {
+            try {
+                return state.get(key);
+            } catch (RuntimeException | Error e) {
+                readFailure = e;
+                throw e;
+            }
+        }
+
+        @Override
+        public StorageException damaged(String what) {
+            StorageException damage = state.damaged(what);
+            readFailure = damage;
+            return damage;
         }
     }
 
@@ -61,11 +79,25 @@ final class ExecutionScope {
     /** Adds bytes of storage budget that the transaction spends for later calls, if it succeeds. */
     void prepay(long bytes) {
         meter().charge(Price.KIB_PREPAID, (bytes + 1_023) / 1_024);
-        prepaidBytes += bytes;
+        spend(bytes);
     }
 
-    long prepaidBytes() {
-        return prepaidBytes;
+    /** Adds bytes of storage budget that the transaction spends if it succeeds. */
+    void spend(long bytes) {
+        extraBytes += bytes;
+    }
+
+    long extraBytes() {
+        return extraBytes;
+    }
+
+    /** Notes that the module does not count the call as prepaid. */
+    void chargeAsUsual() {
+        chargedAsUsual = true;
+    }
+
+    boolean isChargedAsUsual() {
+        return chargedAsUsual;
     }
 
     List<Event> events() {

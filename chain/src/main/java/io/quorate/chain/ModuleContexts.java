@@ -2,9 +2,9 @@ package io.quorate.chain;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorate.chain.builtin.BuiltInCall;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
-import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.ReadContext;
@@ -165,7 +165,7 @@ final class ModuleContexts {
         }
     }
 
-    static final class OfCall extends OfBlock implements CallContext {
+    static final class OfCall extends OfBlock implements BuiltInCall {
         private final Transaction transaction;
         private final Sender.Active sender;
 
@@ -211,6 +211,16 @@ final class ModuleContexts {
                 throw new IllegalArgumentException("a prepayment must not be negative");
             }
             scope.prepay(calls * StorageCosts.ofLaterCall(bytesEach));
+        }
+
+        @Override
+        public void chargeAsUsual() {
+            scope.chargeAsUsual();
+        }
+
+        @Override
+        public void spendBudget(long bytes) {
+            scope.spend(bytes);
         }
 
         @Override

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Message;
 import com.google.protobuf.WireFormat;
+import io.quorate.chain.builtin.OrderedCalls;
 import io.quorate.chain.members.Sender;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.ChainModule;
@@ -17,6 +18,7 @@ import io.quorate.chain.state.OnlyOperation;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.store.TableReader;
 import io.quorate.chain.store.TableStore;
+import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
@@ -132,6 +134,25 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
         } catch (IOException | IllegalArgumentException malformed) {
             return false;
         }
+    }
+
+    /** The place of a transaction that is one call of this module, and belongs to a series. */
+    Optional<Application.Link> link(Transaction transaction, String member) {
+        if (!(module instanceof OrderedCalls ordered) || !OnlyOperation.isFor(schema.name(), transaction)) {
+            return Optional.empty();
+        }
+        ByteString call;
+        try {
+            call = Operation.envelope(transaction.operations().getFirst()).getCall();
+        } catch (IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
+        return ordered.place(call, member)
+                .map(place -> new Application.Link(
+                        schema.name() + "/" + place.series(),
+                        place.previous(),
+                        place.last(),
+                        (state, time) -> place.isEarly().test(new TableReader(state), time)));
     }
 
     /** Asks the module about the calls of a transaction that it has {@linkplain #decode decoded}. */

@@ -18,6 +18,7 @@ import io.quorate.chain.staking.StakingCalls;
 import io.quorate.chain.staking.StakingContext;
 import io.quorate.chain.staking.StakingRules;
 import io.quorate.chain.work.WorkMeter;
+import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Transaction;
@@ -128,6 +129,20 @@ final class Router implements ModuleChecks {
             }
         }
         return false;
+    }
+
+    /** The place of a transaction in a series; empty if it has none, or its sender is no active key. */
+    Optional<Application.Link> link(Transaction transaction, Sender sender) {
+        if (sender instanceof Sender.Active active) {
+            for (ModuleHost<?, ?, ?, ?> host : hosts.values()) {
+                Optional<Application.Link> link =
+                        host.link(transaction, active.member().getName());
+                if (link.isPresent()) {
+                    return link;
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** The module that an operation names, however malformed the rest is; the empty string if the chain lacks it. */

@@ -85,7 +85,7 @@ final class StorageCosts {
             boolean authentic = !sequence(before, owner).equals(sequence(scope.onFailure(), owner));
             return Optional.of(authentic ? Payer.governance(owner) : general);
         }
-        if (!succeeded) {
+        if (!succeeded || scope.isChargedAsUsual()) {
             return Optional.of(general);
         }
         return kind == Share.Kind.PREPAID
@@ -128,14 +128,16 @@ final class StorageCosts {
                 bytes += field.getKey().length() + field.getValue().getBytes(StandardCharsets.UTF_8).length;
             }
         }
-        return bytes + bytes(scope.state()) + scope.prepaidBytes();
+        return bytes + bytes(scope.state()) + scope.extraBytes();
     }
 
     private static long bytes(Overlay writes) {
         long bytes = 0;
         for (Map.Entry<StateKey, Optional<byte[]>> write : writes.changes().entrySet()) {
-            bytes += write.getKey().length()
-                    + write.getValue().map(value -> value.length).orElse(0);
+            if (!write.getKey().isSideEntry()) {
+                bytes += write.getKey().length()
+                        + write.getValue().map(value -> value.length).orElse(0);
+            }
         }
         return bytes;
     }

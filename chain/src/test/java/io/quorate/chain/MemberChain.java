@@ -33,6 +33,7 @@ import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.proto.StakingProto;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.chain.snapshot.DerivedEntries;
 import io.quorate.chain.snapshot.RestartState;
 import io.quorate.chain.staking.ConsensusKeys;
@@ -816,5 +817,9 @@ public class MemberChain {
         StakingProto.Call.Builder call = ((StakingProto.Call) operation.call()).toBuilder();
         change.accept(call);
         return Operation.of(StakingCalls.MODULE, call.build());
+    }
+
+    public static ChainSnapshots layoutWithoutModules() {
+        return new ChainSnapshots(genesis(true, List.of(founder("a", 10))), ModuleSource.of(List.of()));
     }
 }

@@ -281,7 +281,8 @@ final class FailoverCall {
     private JsonNode exchange(HttpEndpoint node, String name, List<ObjectNode> calls, long end)
             throws RpcErrorException, IOException, InterruptedException {
         // rpc.md, Naming the chain and Lean answers.
-        String query = session.chainFor(kind).map(chain -> "&chainId=" + chain).orElse("") + (lean ? "&lean=true" : "");
+        String query = session.chainFor(kind).map(chain -> "&chainId=" + chain).orElse("")
+                + (lean ? "&lean=true&bytes=base64" : "");
         try {
             return new RpcExchange(session, node, query).call(name, calls, until(end));
         } catch (RpcErrorException | IOException e) {

@@ -28,7 +28,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -159,7 +158,7 @@ public record QuorateClient(RpcConnection connection) implements AutoCloseable {
 
     private CheckedRead<Submission> submitting(Transaction transaction, Duration wait) {
         ObjectNode parameters = RpcConnection.parameters()
-                .put("transaction", HexFormat.of().formatHex(transaction.bytes()))
+                .put("transaction", transaction.bytes())
                 .put("waitMillis", wait.toMillis());
         FailoverCall call = connection.newCall("tx.submit", parameters, wait);
         return () -> submission(transaction.id(), call.run());

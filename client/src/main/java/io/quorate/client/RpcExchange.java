@@ -1,6 +1,9 @@
 package io.quorate.client;
 
+import io.quorate.api.json.Json;
+import io.quorate.api.json.JsonStyle;
 import io.quorate.api.json.UntrustedJson;
+import io.quorate.api.rpc.ErrorCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -15,7 +18,9 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.BinaryNode;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Sends JSON-RPC requests to one node, each once, and reads their responses.
@@ -50,6 +55,41 @@ record RpcExchange(Session session, HttpEndpoint node, String query) {
      */
     JsonNode call(String method, List<ObjectNode> calls, Duration limit)
             throws RpcErrorException, IOException, InterruptedException {
+        boolean takesBase64 = session.takesBase64(node);
+        try {
+            return call(method, calls, limit, takesBase64 ? JsonStyle.BASE64 : JsonStyle.FULL);
+        } catch (RpcErrorException e) {
+            // compatibility.md: a node of 0.7.0 reads only hexadecimal, and has done nothing.
+            if (!takesBase64
+                    || e.code() != ErrorCode.INVALID_PARAMS.number()
+                    || !String.valueOf(e.getMessage()).contains("hexadecimal digits, two per byte")) {
+                throw e;
+            }
+            session.refusedBase64(node);
+            return call(method, calls, limit, JsonStyle.FULL);
+        }
+    }
+
+    /** A copy with text in place of binary values. */
+    private static JsonNode written(JsonNode json, JsonStyle style) {
+        return switch (json) {
+            case BinaryNode bytes -> StringNode.valueOf(style.format(bytes.binaryValue()));
+            case ArrayNode array ->
+                Json.array()
+                        .addAll(array.valueStream()
+                                .map(item -> written(item, style))
+                                .toList());
+            case ObjectNode object -> {
+                ObjectNode copy = Json.object();
+                object.forEachEntry((name, value) -> copy.set(name, written(value, style)));
+                yield copy;
+            }
+            default -> json;
+        };
+    }
+
+    private JsonNode call(String method, List<ObjectNode> calls, Duration limit, JsonStyle style)
+            throws RpcErrorException, IOException, InterruptedException {
         // Random, so that the answer to a request of another call or process cannot pass for this one's.
         long id = ThreadLocalRandom.current().nextLong(MAX_ID);
         ArrayNode requests = MAPPER.createArrayNode();
@@ -58,7 +98,7 @@ record RpcExchange(Session session, HttpEndpoint node, String query) {
                     .put("jsonrpc", "2.0")
                     .put("id", id + requests.size())
                     .put("method", method)
-                    .set("params", parameters));
+                    .set("params", written(parameters, style)));
         }
         boolean isBatch = calls.size() > 1;
         byte[] json = MAPPER.writeValueAsBytes(isBatch ? requests : requests.get(0));

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +25,7 @@ final class Session {
     private final Map<HttpEndpoint, Long> lastFinalized = new ConcurrentHashMap<>();
     private final Map<HttpEndpoint, String> members = new ConcurrentHashMap<>();
     private final Map<Exception, URI> origins = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Set<HttpEndpoint> withoutBase64 = ConcurrentHashMap.newKeySet();
     private final LongSupplier nanos;
     private final AtomicInteger preferred = new AtomicInteger();
     private final AtomicLong required = new AtomicLong();
@@ -162,5 +164,13 @@ final class Session {
             throw HistoryChangedException.ofChain(chain.orElseThrow(), id);
         }
         chain = Optional.of(id);
+    }
+
+    boolean takesBase64(HttpEndpoint node) {
+        return !withoutBase64.contains(node);
+    }
+
+    void refusedBase64(HttpEndpoint node) {
+        withoutBase64.add(node);
     }
 }

@@ -43,8 +43,11 @@ public final class BasePath implements AutoCloseable {
     /** The file in {@link #STAGING} that holds the height of a complete store. */
     public static final String SEAL = "sealed";
 
-    /** Version of the directory layout that this code reads and writes. */
+    /** The version of a new base path's layout. */
     static final int FORMAT = 4;
+
+    /** The version once the database has side entries, of which 0.7.0 knows nothing. */
+    private static final int FORMAT_WITH_SIDE_ENTRIES = 5;
 
     private static final String FORMAT_FILE = "format";
     private static final String FORMAT_PREFIX = "quorate data format ";
@@ -177,6 +180,24 @@ public final class BasePath implements AutoCloseable {
         writeDurably(directory, FORMAT_FILE, FORMAT_PREFIX + FORMAT + "\n");
     }
 
+    /** Makes older releases refuse a base path. Call it before its database gets a side entry. */
+    public static void markSideEntries(Path directory) {
+        if (!hasSideEntries(directory)) {
+            makeDirectory(directory);
+            writeDurably(directory, FORMAT_FILE, FORMAT_PREFIX + FORMAT_WITH_SIDE_ENTRIES + "\n");
+        }
+    }
+
+    /** Whether {@link #markSideEntries} was called. */
+    public static boolean hasSideEntries(Path directory) {
+        Path file = directory.resolve(FORMAT_FILE);
+        try {
+            return exists(file) && readSmall(file).strip().equals(FORMAT_PREFIX + FORMAT_WITH_SIDE_ENTRIES);
+        } catch (IOException e) {
+            throw new StorageException("cannot read " + file + advised(e), e);
+        }
+    }
+
     public Path root() {
         return root;
     }
@@ -284,9 +305,10 @@ public final class BasePath implements AutoCloseable {
                 throw new StorageException(file + " names no format: restore that file (\"" + known
                         + "\" in this version) or check the directory");
             }
-            if (!found.equals(known)) {
+            if (!found.equals(known) && !found.equals(FORMAT_PREFIX + FORMAT_WITH_SIDE_ENTRIES)) {
                 throw new StorageException("base path " + root + " has format '" + found + "' but this program knows '"
-                        + known + "': use the version of quorate that wrote it, or choose another --base-path");
+                        + known + "' and " + FORMAT_WITH_SIDE_ENTRIES
+                        + ": use the version of quorate that wrote it, or choose another --base-path");
             }
         } catch (NoSuchFileException e) {
             refuseUnmarkedData(root);

@@ -32,6 +32,11 @@ public interface ApplicationLibrary {
         return module;
     }
 
+    /** Like {@link #forDevelopment}, for the built-in chains, whose genesis must never change. Their first block upgrades the module. */
+    default ModuleSpec forBuiltInChains(ModuleSpec module, List<String> members) {
+        return forDevelopment(module, members);
+    }
+
     /** The application's own kinds of entries in receipts. Every table is a kind already, as {@code module/table}. */
     default Optional<EntryKinds> entryKinds() {
         return Optional.empty();

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.function.BiFunction;
 
 /**
  * The applications that this program was built with. Thread-safe.
@@ -62,9 +63,18 @@ public final class Applications {
 
     /** The built-in modules of a new development chain whose founders have these names. */
     public static List<ModuleSpec> developmentModules(List<String> members) {
+        return adapted((library, spec) -> library.forDevelopment(spec, members));
+    }
+
+    /** The modules in the genesis of a built-in chain whose founders have these names. */
+    public static List<ModuleSpec> modulesOfBuiltInChain(List<String> members) {
+        return adapted((library, spec) -> library.forBuiltInChains(spec, members));
+    }
+
+    private static List<ModuleSpec> adapted(BiFunction<ApplicationLibrary, ModuleSpec, ModuleSpec> change) {
         List<ModuleSpec> specs = new ArrayList<>(modules().specs());
         for (ApplicationLibrary library : libraries()) {
-            specs.replaceAll(spec -> library.forDevelopment(spec, members));
+            specs.replaceAll(spec -> change.apply(library, spec));
         }
         return List.copyOf(specs);
     }

@@ -81,7 +81,8 @@ public final class GenesisFormat {
     }
 
     private static JsonNode settings(ModuleSchemas schemas, ModuleSpec spec) {
-        return ProtoJson.of(schemas.find(spec.name()).orElseThrow().decodeSettings(spec.settings()));
+        return ProtoJson.of(
+                schemas.find(spec.name(), spec.version()).orElseThrow().decodeSettings(spec.settings()));
     }
 
     /** Replaces the modules in the valid genesis file of a development chain with those of this program. */
@@ -92,7 +93,7 @@ public final class GenesisFormat {
                 .forEach(member -> members.add(member.path("name").asString()));
         List<ModuleSpec> defaults = Applications.modules().specs();
         ArrayNode modules = tree.putArray("modules");
-        for (ModuleSpec spec : Applications.developmentModules(members)) {
+        for (ModuleSpec spec : Applications.modulesOfBuiltInChain(members)) {
             ObjectNode module = modules.addObject().put("name", spec.name()).put("version", spec.version());
             if (!defaults.contains(spec)) {
                 module.set("settings", settings(Applications.modules().schemas(), spec));

@@ -156,8 +156,10 @@ final class GenesisReader {
                     range.name() + ": must be between " + range.min() + " and " + range.max());
         });
         List<ModuleSpec> usual = new ArrayList<>(Applications.modules().specs());
-        usual.addAll(Applications.developmentModules(
-                genesis.members().stream().map(Genesis.Member::name).toList()));
+        List<String> founders =
+                genesis.members().stream().map(Genesis.Member::name).toList();
+        usual.addAll(Applications.developmentModules(founders));
+        usual.addAll(Applications.modulesOfBuiltInChain(founders));
         if (genesis.modules().stream().anyMatch(spec -> spec.jar().isEmpty() && !usual.contains(spec))) {
             // The built-in modules check their settings.
             LoadedChain.of(genesis.withModules(genesis.modules().stream()

@@ -42,12 +42,11 @@ public final class Json {
     }
 
     public static ObjectNode of(Record record) {
-        return (ObjectNode) JsonForm.of(record.getClass()).writer().write(record, false);
+        return of(record, JsonStyle.FULL);
     }
 
-    /** Like {@link #of}, but without the hexadecimal digits of bytes that a member has as text (rpc.md, Lean answers). */
-    public static ObjectNode lean(Record record) {
-        return (ObjectNode) JsonForm.of(record.getClass()).writer().write(record, true);
+    public static ObjectNode of(Record record, JsonStyle style) {
+        return (ObjectNode) JsonForm.of(record.getClass()).writer().write(record, style);
     }
 
     /** One line of JSON, with terminal control characters escaped. */
@@ -134,6 +133,10 @@ public final class Json {
             for (int i = 0; i < value.size(); i++) {
                 check(path + "[" + i + "]", value.get(i), list.item(), strict, problems);
             }
+        } else if (strict
+                && schema instanceof JsonSchema.HexBytes
+                && value.asString("").startsWith(JsonStyle.BASE64_PREFIX)) {
+            problems.add(path + ": must be hexadecimal, because only the RPC accepts base64");
         } else {
             schema.problem(value)
                     .ifPresent(problem -> problems.add((path.isEmpty() ? "it " : path + ": ") + problem.text()));

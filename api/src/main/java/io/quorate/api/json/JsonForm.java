@@ -10,7 +10,6 @@ import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,9 +33,9 @@ import tools.jackson.databind.node.StringNode;
  * </ul>
  */
 public record JsonForm(JsonSchema schema, Writer writer, Function<JsonNode, Object> reader) {
-    /** Writes a value, in the {@linkplain Json#lean lean form} or in full. */
+    /** Writes a value. */
     public interface Writer {
-        JsonNode write(Object value, boolean lean);
+        JsonNode write(Object value, JsonStyle style);
     }
 
     private static final Map<Class<?>, Function<Values, JsonForm>> SIMPLE = Map.ofEntries(
@@ -47,10 +46,7 @@ public record JsonForm(JsonSchema schema, Writer writer, Function<JsonNode, Obje
             Map.entry(long.class, values -> number(values, JsonNode::longValue)),
             Map.entry(Long.class, values -> number(values, JsonNode::longValue)),
             Map.entry(String.class, values -> text(string(values), text -> text)),
-            Map.entry(
-                    Hash.class,
-                    values ->
-                            text(JsonSchema.HASH, text -> Hash.of(HexFormat.of().parseHex(text)))),
+            Map.entry(Hash.class, values -> text(JsonSchema.HASH, text -> Hash.of(JsonStyle.parse(text)))),
             Map.entry(PublicKey.class, values -> text(JsonSchema.HEX, PublicKey::fromHex)),
             Map.entry(Signature.class, values -> text(JsonSchema.HEX, Signature::fromHex)),
             Map.entry(byte[].class, values -> bytes(values, value -> (byte[]) value, value -> value)),
@@ -101,10 +97,10 @@ public record JsonForm(JsonSchema schema, Writer writer, Function<JsonNode, Obje
         List<Parameter> named = members.stream().flatMap(JsonMember::parameters).toList();
         return new JsonForm(
                 new JsonSchema.Structure(named),
-                (record, lean) -> {
+                (record, style) -> {
                     ObjectNode json = Json.object();
                     for (int i = 0; i < members.size(); i++) {
-                        members.get(i).write(read(accessors.get(i), record), json, lean);
+                        members.get(i).write(read(accessors.get(i), record), json, style);
                     }
                     return json;
                 },
@@ -142,27 +138,27 @@ public record JsonForm(JsonSchema schema, Writer writer, Function<JsonNode, Obje
         Constructor<?> constructor = constructor(type);
         return Optional.of(new JsonForm(
                 form.schema(),
-                (record, lean) -> form.writer().write(read(accessor, record), lean),
+                (record, style) -> form.writer().write(read(accessor, record), style),
                 json -> create(constructor, form.reader().apply(json))));
     }
 
     private static JsonForm array(JsonForm item, Values values) {
         return new JsonForm(
                 new JsonSchema.Items(item.schema(), minLength(values), maxLength(values, Integer.MAX_VALUE)),
-                (list, lean) -> Json.array()
+                (list, style) -> Json.array()
                         .addAll(((List<?>) list)
                                 .stream()
-                                        .map(each -> item.writer().write(each, lean))
+                                        .map(each -> item.writer().write(each, style))
                                         .toList()),
                 json -> StreamSupport.stream(json.spliterator(), false)
                         .map(item.reader())
                         .toList());
     }
 
-    /** The form of a type without members, which is the same whether it is lean or not. */
+    /** The form of a type without members, which is the same in every style. */
     private static JsonForm plain(
             JsonSchema schema, Function<Object, JsonNode> writer, Function<JsonNode, Object> reader) {
-        return new JsonForm(schema, (value, lean) -> writer.apply(value), reader);
+        return new JsonForm(schema, (value, style) -> writer.apply(value), reader);
     }
 
     private static JsonForm flag() {
@@ -183,10 +179,10 @@ public record JsonForm(JsonSchema schema, Writer writer, Function<JsonNode, Obje
     }
 
     private static JsonForm bytes(Values values, Function<Object, byte[]> toBytes, Function<byte[], Object> fromBytes) {
-        return plain(
+        return new JsonForm(
                 new JsonSchema.HexBytes(minLength(values), maxLength(values, Integer.MAX_VALUE)),
-                value -> StringNode.valueOf(HexFormat.of().formatHex(toBytes.apply(value))),
-                json -> fromBytes.apply(HexFormat.of().parseHex(json.stringValue())));
+                (value, style) -> StringNode.valueOf(style.format(toBytes.apply(value))),
+                json -> fromBytes.apply(JsonStyle.parse(json.stringValue())));
     }
 
     private static JsonForm constants(Object[] constants, Function<Object, String> name) {

@@ -50,12 +50,12 @@ public record JsonMember(Parameter parameter, JsonForm form, boolean optional, O
         return isEmbedded() ? form.members().stream() : Stream.of(parameter);
     }
 
-    void write(Object value, ObjectNode json, boolean lean) {
-        if (lean && text.isPresent() && json.has(text.get())) {
+    void write(Object value, ObjectNode json, JsonStyle style) {
+        if (style != JsonStyle.FULL && text.isPresent() && json.has(text.get())) {
             return;
         }
         Optional<?> present = optional ? (Optional<?>) value : Optional.of(value);
-        present.map(found -> form.writer().write(found, lean)).ifPresent(written -> {
+        present.map(found -> form.writer().write(found, style)).ifPresent(written -> {
             if (isEmbedded()) {
                 json.setAll((ObjectNode) written);
             } else {

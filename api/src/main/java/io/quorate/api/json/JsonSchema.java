@@ -120,7 +120,7 @@ public sealed interface JsonSchema {
         }
     }
 
-    /** Bytes in hexadecimal. */
+    /** Bytes in hexadecimal, or in the base64 of {@link JsonStyle}. */
     record HexBytes(int minBytes, int maxBytes) implements JsonSchema {
         @Override
         public ObjectNode toSchema() {
@@ -134,10 +134,12 @@ public sealed interface JsonSchema {
         @Override
         public Optional<Mismatch> problem(JsonNode value) {
             String text = value.isString() ? value.stringValue() : "0";
-            if (text.length() % 2 != 0 || !isHex(text)) {
+            // Base64 is checked when it is decoded.
+            boolean isBase64 = text.startsWith(JsonStyle.BASE64_PREFIX);
+            if (!isBase64 && (text.length() % 2 != 0 || !isHex(text))) {
                 return Mismatch.of("must be a string of hexadecimal digits, two per byte, without 0x");
             }
-            int bytes = text.length() / 2;
+            int bytes = isBase64 ? lengthOfBase64(text) : text.length() / 2;
             if (bytes >= minBytes && bytes <= maxBytes) {
                 return Optional.empty();
             }
@@ -145,6 +147,11 @@ public sealed interface JsonSchema {
                     minBytes == maxBytes
                             ? "must have " + 2 * minBytes + " hexadecimal digits, not " + text.length()
                             : "must have " + minBytes + " to " + maxBytes + " bytes, not " + bytes);
+        }
+
+        private static int lengthOfBase64(String text) {
+            int padding = text.endsWith("==") ? 2 : text.endsWith("=") ? 1 : 0;
+            return (text.length() - JsonStyle.BASE64_PREFIX.length() - padding) * 3 / 4;
         }
 
         // A loop rather than a regular expression, since it runs for each received transaction.

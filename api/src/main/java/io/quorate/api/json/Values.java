@@ -22,7 +22,7 @@ public @interface Values {
     String fallback() default "";
 
     /**
-     * For bytes, the earlier component that has them as text if they are UTF-8. The {@linkplain Json#lean lean form} then has
+     * For bytes, the earlier component that has them as text if they are UTF-8. The {@linkplain JsonStyle#LEAN lean form} then has
      * only that one.
      */
     String text() default "";

@@ -3,6 +3,7 @@ package io.quorate.api.module;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ModuleErrors;
 import io.quorate.chain.ModuleSource;
+import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -73,6 +74,11 @@ public final class LoadedChain {
     /** The block at height 0, with its state. */
     public BlockStore.Commit genesisBlock() {
         return genesisBlock;
+    }
+
+    /** How snapshots carry the chain's state. */
+    public ChainSnapshots snapshots() {
+        return new ChainSnapshots(genesis, modules);
     }
 
     /**

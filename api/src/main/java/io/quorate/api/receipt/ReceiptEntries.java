@@ -76,6 +76,11 @@ public final class ReceiptEntries implements EntryNames {
         return OF_APPLICATIONS.stream().anyMatch(kinds -> kinds.precedes(kind, earlier, later));
     }
 
+    @Override
+    public boolean commitsTo(Receipt.Entry entry, Receipt.Run run) {
+        return OF_APPLICATIONS.stream().anyMatch(kinds -> kinds.commitsTo(entry, run));
+    }
+
     /**
      * The claim of an entry of a state, or of its absence, with all its parts.
      *

@@ -31,11 +31,15 @@ public final class Durations {
     }
 
     /**
-     * Like {@link #parse}, and also accepts days of 24 hours, such as {@code 30d}. Genesis files and settings do not.
+     * Like {@link #parse}, and also accepts days of 24 hours and years of 365.25 days, rounded up to whole days, such as {@code 30d} and {@code 7y}. Genesis files and settings do not.
      *
      * @throws IllegalArgumentException if the text has another format
      */
     public static Duration parseWithDays(String text) {
+        if (text.matches("[0-9]{1,6}y")) {
+            // A retention time of seven years must not end before the seventh anniversary.
+            return Duration.ofDays(Math.ceilDiv(Long.parseLong(text, 0, text.length() - 1, 10) * 1_461, 4));
+        }
         return text.matches("[0-9]{1,9}d")
                 ? Duration.ofDays(Long.parseLong(text, 0, text.length() - 1, 10))
                 : parse(text);

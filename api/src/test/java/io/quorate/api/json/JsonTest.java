@@ -51,8 +51,8 @@ class JsonTest {
         Note note = new Note(Optional.of("\ufeff\ufffd\ud83d\ude00"), Bytes.ofText("\ufeff\ufffd\ud83d\ude00"));
 
         assertThat(Utf8Text.of(note.dataHex())).isEqualTo(note.data());
-        assertThat(Json.lean(note).has("dataHex")).isFalse();
-        assertThat(Json.parseAnswer(Json.lean(note), Note.class)).isEqualTo(note);
+        assertThat(Json.of(note, JsonStyle.LEAN).has("dataHex")).isFalse();
+        assertThat(Json.parseAnswer(Json.of(note, JsonStyle.LEAN), Note.class)).isEqualTo(note);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Json.parseAnswer(read("{}"), Note.class))
                 .withMessage("dataHex: is missing");

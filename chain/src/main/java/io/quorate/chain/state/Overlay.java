@@ -4,6 +4,7 @@ import io.quorate.chain.work.Price;
 import io.quorate.chain.work.WorkMeter;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.port.StorageException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,7 +16,8 @@ import java.util.Optional;
  * thread-safe.
  *
  * <p>Each access is charged to a meter, and throws {@link WorkMeter.ExhaustedException} above its limit. The price of a
- * write does not depend on the entry that it replaces, which a restored node may lack if it is derived.
+ * write does not depend on the entry that it replaces, which a restored node may lack if it is derived. Side entries are free, because nodes lay
+ * them out differently.
  */
 public final class Overlay implements ReadableState {
     private final ReadableState base;
@@ -42,9 +44,16 @@ public final class Overlay implements ReadableState {
         Optional<byte[]> change = changes.get(key);
         Optional<byte[]> value = change != null ? change : base.get(key);
 
-        meter.charge(Price.READ);
-        meter.charge(Price.BYTE_READ, length(key, value));
+        if (!key.isSideEntry()) {
+            meter.charge(Price.READ);
+            meter.charge(Price.BYTE_READ, length(key, value));
+        }
         return value;
+    }
+
+    @Override
+    public StorageException damaged(String what) {
+        return base.damaged(what);
     }
 
     /** Sets the value of a key. The array is not copied: do not change it afterwards. */
@@ -63,8 +72,10 @@ public final class Overlay implements ReadableState {
 
     private void change(StateKey key, Optional<byte[]> value) {
 
-        meter.charge(Price.WRITE);
-        meter.charge(Price.BYTE_WRITTEN, length(key, value));
+        if (!key.isSideEntry()) {
+            meter.charge(Price.WRITE);
+            meter.charge(Price.BYTE_WRITTEN, length(key, value));
+        }
         if (key.isProven() && !changes.containsKey(key)) {
             meter.charge(Price.LEAF);
         }

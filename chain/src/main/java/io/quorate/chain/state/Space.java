@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 /**
  * The key spaces of the state. A key is the prefix byte of its space followed by the entry's name. The prefixes are
  * part of the chain's format and never change; a new space gets a new prefix. Entries with a prefix below 0x20 are
- * derived: the Merkle tree does not contain them.
+ * not in the Merkle tree. {@link StateKey} has the prefixes of modules' side tables.
  */
 public enum Space {
     /** Only in snapshots: pages of the tree, by path. */

@@ -4,7 +4,9 @@
  * <p>The first byte of a key tells whether the entry is derived or proven (see {@link io.quorate.chain.state.Space}):
  *
  * <pre>
- *   0x00 .. 0x1f   derived: indexes; recomputable from the proven entries, not covered by the root
+ *   0x10           records: no leaves, but a proven entry commits to them
+ *   others < 0x20  derived: indexes; recomputable from the proven entries and the records, not covered by the root
+ *
  *   0x20 .. 0xff   proven: a leaf of the sparse Merkle tree for each entry
  * </pre>
  *

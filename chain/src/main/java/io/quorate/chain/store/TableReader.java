@@ -1,7 +1,8 @@
 package io.quorate.chain.store;
 
 import com.google.protobuf.Message;
-import io.quorate.chain.module.StateReader;
+import io.quorate.chain.builtin.SideReader;
+import io.quorate.chain.builtin.SideTable;
 import io.quorate.chain.module.Table;
 import io.quorate.protocol.port.ReadableState;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads the tables of modules from a state. As thread-safe as the state. */
-public class TableReader implements StateReader {
+public class TableReader implements SideReader {
     private final ReadableState state;
 
     public TableReader(ReadableState state) {
@@ -34,5 +35,15 @@ public class TableReader implements StateReader {
         return SortedIndex.keys(state, table, prefix, from, limit).stream()
                 .map(key -> Map.entry(key, get(table, key).orElseThrow()))
                 .toList();
+    }
+
+    @Override
+    public final Optional<byte[]> get(SideTable table, byte[] key) {
+        return state.get(SideKeys.of(table, key));
+    }
+
+    @Override
+    public final RuntimeException damaged(String what) {
+        return state.damaged(what);
     }
 }

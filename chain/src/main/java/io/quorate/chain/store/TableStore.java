@@ -1,15 +1,16 @@
 package io.quorate.chain.store;
 
 import com.google.protobuf.Message;
+import io.quorate.chain.builtin.SideStore;
+import io.quorate.chain.builtin.SideTable;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
-import io.quorate.chain.module.Store;
 import io.quorate.chain.module.Table;
 import io.quorate.chain.state.Overlay;
 import io.quorate.protocol.port.StateKey;
 
 /** One module's access to an overlay. Not thread-safe. */
-public class TableStore extends TableReader implements Store {
+public class TableStore extends TableReader implements SideStore {
     private final Overlay state;
     private final ModuleSchema<?, ?, ?, ?> owner;
 
@@ -39,6 +40,23 @@ public class TableStore extends TableReader implements Store {
             new SortedIndex(state, table).remove(key);
         }
         state.delete(entry);
+    }
+
+    @Override
+    public final void put(SideTable table, byte[] key, byte[] value) {
+        state.put(writableKey(table, key), value);
+    }
+
+    @Override
+    public final void delete(SideTable table, byte[] key) {
+        state.delete(writableKey(table, key));
+    }
+
+    private StateKey writableKey(SideTable table, byte[] key) {
+        if (!table.module().equals(owner.name())) {
+            throw new IllegalArgumentException("module " + owner.name() + " cannot write " + table);
+        }
+        return SideKeys.of(table, key);
     }
 
     private StateKey writableKey(Table<?> table, String key) {

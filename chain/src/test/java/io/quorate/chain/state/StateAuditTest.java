@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.quorate.chain.MemberChain;
 import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
@@ -81,7 +82,7 @@ class StateAuditTest {
         Sample sample = Sample.of(3_000);
         List<LeafChange> copied = new ArrayList<>();
 
-        new ChainSnapshots().forLeaves(new MemorySortedState(sample.tree()), copied::add);
+        MemberChain.layoutWithoutModules().forLeaves(new MemorySortedState(sample.tree()), copied::add);
 
         assertThat(copied).map(leaf -> Byte.toUnsignedInt(leaf.bytes()[0])).isSorted();
         assertThat(new StateAudit(new Overlay(none -> Optional.empty()), sample.root())
@@ -107,7 +108,7 @@ class StateAuditTest {
     @ValueSource(ints = {700, 2_000, 6_000})
     void theUpperLevelsOfTheTreeTellAboutHowManyEntriesFollow(int keys) {
         TreeMap<StateKey, byte[]> tree = Sample.of(keys).tree();
-        ChainSnapshots layout = new ChainSnapshots();
+        ChainSnapshots layout = MemberChain.layoutWithoutModules();
 
         tree.tailMap(StateKey.of(ChainSnapshots.level(3).from())).clear();
         assertThat(layout.estimateEntries(new MemorySortedState(tree)).orElseThrow())

@@ -2,6 +2,7 @@ package io.quorate.chain.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.MemberChain;
 import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.protocol.memory.MemorySortedState;
@@ -35,7 +36,9 @@ class TreePagesTest {
         for (int partBytes : new int[] {1, 5_000, Integer.MAX_VALUE}) {
             ByteArrayOutputStream all = new ByteArrayOutputStream();
             for (int level = 0; level < ChainSnapshots.LEVELS; level++) {
-                new ChainSnapshots().treeLevel(level).forEach(range -> read(pages, range, partBytes, all));
+                MemberChain.layoutWithoutModules()
+                        .treeLevel(level)
+                        .forEach(range -> read(pages, range, partBytes, all));
             }
             assertThat(Sha256.hash(all.toByteArray()).toHex())
                     .as("parts of %d", partBytes)

@@ -27,8 +27,6 @@ final class PutWorkload implements Supplier<ObjectNode> {
     public ObjectNode get() {
         byte[] value = new byte[valueBytes];
         random.nextBytes(value);
-        return RpcConnection.parameters()
-                .put("key", prefix + (count++ % keys))
-                .put("valueHex", HexFormat.of().formatHex(value));
+        return RpcConnection.parameters().put("key", prefix + (count++ % keys)).put("valueHex", value);
     }
 }

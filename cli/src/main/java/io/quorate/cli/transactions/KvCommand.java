@@ -88,7 +88,7 @@ public final class KvCommand implements CommandGroup {
             result = written(local.get().perform(put));
         } else {
             ObjectNode parameters =
-                    parameters(key, expected).put("valueHex", value.toString()).put("ifAbsent", ifAbsent);
+                    parameters(key, expected).put("valueHex", value.toBytes()).put("ifAbsent", ifAbsent);
             result = client.call("kv.put", parameters, Written.class);
         }
         if (!node.printed(result, terminal)) {
@@ -152,7 +152,7 @@ public final class KvCommand implements CommandGroup {
 
     private static ObjectNode parameters(String key, Optional<Bytes> expected) {
         ObjectNode parameters = Json.object().put("key", key);
-        expected.ifPresent(value -> parameters.put("ifValueHex", value.toString()));
+        expected.ifPresent(value -> parameters.put("ifValueHex", value.toBytes()));
         return parameters;
     }
 }

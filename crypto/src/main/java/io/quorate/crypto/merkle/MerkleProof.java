@@ -21,12 +21,17 @@ public record MerkleProof(int index, int leafCount, List<Hash> siblings) {
      * caller that relies on that number must have it from a trusted source, such as a block header.
      */
     public boolean proves(Hash root, byte[] leaf) {
+        return proves(root, leaf, index, leafCount, siblings);
+    }
+
+    /** The same for a list that may be longer than an array. */
+    public static boolean proves(Hash root, byte[] leaf, long index, long leafCount, List<Hash> siblings) {
         if (index < 0 || index >= leafCount) {
             return false;
         }
         Hash hash = MerkleTree.leafHash(leaf);
-        int position = index;
-        int last = leafCount - 1;
+        long position = index;
+        long last = leafCount - 1;
         int used = 0;
         for (; last > 0; position >>= 1, last >>= 1) {
             boolean right = (position & 1) == 1;

@@ -49,12 +49,42 @@ public final class MerkleTree {
         return new MerkleProof(index, leaves.size(), siblings);
     }
 
+    /** The stored hashes of a tree that is too large to be computed from its leaves. */
+    public interface Subtrees {
+        /** The root of the complete subtree of a height whose last leaf has the number {@code end}, counted from 1. */
+        Hash root(int height, long end);
+    }
+
+    /**
+     * The audit path of the leaf at an index, counted from 0. It asks for at most two subtrees of each height.
+     *
+     * @throws IndexOutOfBoundsException if there is no such leaf
+     */
+    public static List<Hash> path(long index, long leafCount, Subtrees subtrees) {
+        Objects.checkIndex(index, leafCount);
+        List<Hash> siblings = new ArrayList<>();
+        for (int height = 0; (leafCount - 1) >> height > 0; height++) {
+            long start = ((index >> height) ^ 1) << height;
+            if (start < leafCount) {
+                siblings.add(rootOf(start, Math.min(1L << height, leafCount - start), subtrees));
+            }
+        }
+        return siblings;
+    }
+
+    private static Hash rootOf(long start, long count, Subtrees subtrees) {
+        long complete = Long.highestOneBit(count);
+        Hash left = subtrees.root(Long.numberOfTrailingZeros(complete), start + complete);
+        return complete == count ? left : nodeHash(left, rootOf(start + complete, count - complete, subtrees));
+    }
+
     /** The hash that stands for a leaf in the tree. */
     public static Hash leafHash(byte[] leaf) {
         return Sha256.hash(LEAF, leaf);
     }
 
-    static Hash nodeHash(Hash left, Hash right) {
+    /** The hash of the parent of two nodes. */
+    public static Hash nodeHash(Hash left, Hash right) {
         return Sha256.hash(NODE, left.toBytes(), right.toBytes());
     }
 

@@ -31,8 +31,11 @@ public final class SnapshotProgress {
         latest = new Report(0, 0);
     }
 
-    /** Records the share of the state that has arrived, from 0 to 1. */
+    /** Records the share of the state that has arrived, from 0 to 1. It begins at 0 again for the entries of logs. */
     public synchronized void staged(double share) {
+        if (share == 0) {
+            reset();
+        }
         latest = new Report(nanos.getAsLong(), Math.max(latest.done(), DOWNLOAD_SHARE * share));
         first = first.or(() -> Optional.of(latest));
     }

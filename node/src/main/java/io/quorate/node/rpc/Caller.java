@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import io.quorate.api.json.JsonStyle;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.protocol.limits.Lease;
 import io.quorate.protocol.limits.ResourceScope;
@@ -29,8 +30,8 @@ public interface Caller {
         return Duration.ZERO;
     }
 
-    /** Whether the caller wants each value only once (rpc.md, Lean answers). */
-    boolean lean();
+    /** How the caller wants bytes (rpc.md, Lean answers). */
+    JsonStyle style();
 
     /**
      * For how long a call waits until a transaction is final. It ends a little before the caller's {@link #timeout}, so
@@ -49,11 +50,11 @@ public interface Caller {
      * @param share the memory budget of the response
      */
     static Caller overHttp(ResourceScope from, Rights rights, Lease share) {
-        return new Http(from, rights, share, Duration.ZERO, false);
+        return new Http(from, rights, share, Duration.ZERO, JsonStyle.FULL);
     }
 
     /** A caller over plain HTTP, which cannot get notifications. */
-    record Http(ResourceScope from, Rights rights, Lease share, Duration timeout, boolean lean) implements Caller {
+    record Http(ResourceScope from, Rights rights, Lease share, Duration timeout, JsonStyle style) implements Caller {
         private static final int MAX_RESPONSE_BYTES = 16 << 20;
 
         @Override

@@ -3,6 +3,7 @@ package io.quorate.node.rpc;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.JsonForm;
 import io.quorate.api.json.JsonMember;
+import io.quorate.api.json.JsonStyle;
 import io.quorate.api.rpc.ErrorCode;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -56,10 +57,10 @@ public final class RpcFunctions {
                         values.add(arguments);
                     }
                     Object answer = call(owner, function, values.toArray());
-                    boolean lean = arguments.caller().lean();
+                    JsonStyle style = arguments.caller().style();
                     return answer instanceof CompletableFuture<?> later
-                            ? later.thenApply(done -> toJson((RpcAnswer<?>) done, result, lean))
-                            : CompletableFuture.completedFuture(toJson(new RpcAnswer.Result<>(answer), result, lean));
+                            ? later.thenApply(done -> toJson((RpcAnswer<?>) done, result, style))
+                            : CompletableFuture.completedFuture(toJson(new RpcAnswer.Result<>(answer), result, style));
                 });
     }
 
@@ -83,10 +84,10 @@ public final class RpcFunctions {
         }
     }
 
-    private static RpcAnswer<JsonNode> toJson(RpcAnswer<?> answer, JsonForm form, boolean lean) {
+    private static RpcAnswer<JsonNode> toJson(RpcAnswer<?> answer, JsonForm form, JsonStyle style) {
         return answer instanceof RpcAnswer.Result<?> result
                 ? new RpcAnswer.Result<>(
-                        form.writer().write(result.value(), lean), result.onUnsent(), result.errorData())
+                        form.writer().write(result.value(), style), result.onUnsent(), result.errorData())
                 : new RpcAnswer.Failure<>(((RpcAnswer.Failure<?>) answer).error());
     }
 }

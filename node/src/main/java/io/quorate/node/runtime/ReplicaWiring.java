@@ -41,6 +41,7 @@ final class ReplicaWiring {
         ReplicaConfig replicaConfig = new ReplicaConfig(node.genesis, node.mempool)
                 .withDoppelgangerCheck(config.voting().doppelgangerCheck())
                 .withBlockMemory(config.memory().blocks())
+                .openingWith(new DevelopmentUpgrade(node.genesis)::transactions)
                 .haltingAt(config.voting().haltHeight());
         ReplicaPorts ports = new ReplicaPorts(
                 peers.responses,

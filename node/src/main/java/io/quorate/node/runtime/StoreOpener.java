@@ -1,5 +1,6 @@
 package io.quorate.node.runtime;
 
+import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.errors.OperatorException;
@@ -18,6 +19,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.snapshot.StagingDirectory;
+import io.quorate.storage.state.StateView;
 import io.quorate.storage.tree.TreeDamageException;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -119,12 +121,33 @@ final class StoreOpener implements AutoCloseable {
         RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), config.storeLimits(), checked);
         try {
             base.markDatabase();
-        } catch (StorageException e) {
+            requireRecords(store, sync.chain().snapshots());
+        } catch (StorageException | OperatorException e) {
             store.close();
             throw e;
         }
         store.onTreeRebuild(StoreOpener::logRebuild);
         return store;
+    }
+
+    /** Release 0.7.0 restores the snapshot of any chain, but knows nothing of records and their indexes. */
+    private void requireRecords(RocksBlockStore store, ChainSnapshots layout) {
+        if (store.head().isPresent() && !store.hasSideEntries()) {
+            try (StateView view = store.snapshot()) {
+                if (layout.records(view, view).groups() > 0) {
+                    throw lacksRecords();
+                }
+                layout.deriveIndexes(view, view, (_, _) -> {
+                    throw lacksRecords();
+                });
+            }
+        }
+    }
+
+    private OperatorException lacksRecords() {
+        return OperatorException.failure(
+                "an older release has restored " + base.database()
+                        + " from a snapshot, and has left out the entries of the logs: move that directory away, and start with --sync snapshot");
     }
 
     private static void logRebuild(TreeDamageException damage) {

@@ -7,11 +7,13 @@ import io.quorate.chain.members.Members;
 import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.chain.snapshot.RestartState;
+import io.quorate.chain.state.Overlay;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StagingStore.Beginning;
+import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.ChainId;
@@ -40,12 +42,14 @@ public final class ChainRestart implements AutoCloseable {
     private static final byte[] NO_PROGRESS = {};
 
     private final Genesis old;
+    private final ChainSnapshots oldLayout;
     private final Path scratch;
     private final BasePath oldBase;
     private final RocksBlockStore oldStore;
 
-    private ChainRestart(Genesis old, Path scratch, BasePath oldBase) {
-        this.old = old;
+    private ChainRestart(LoadedChain chain, Path scratch, BasePath oldBase) {
+        this.old = chain.genesis();
+        this.oldLayout = chain.snapshots();
         this.scratch = scratch;
         this.oldBase = oldBase;
         this.oldStore = RocksBlockStore.open(oldBase, old.chain(), RocksLimits.SMALL);
@@ -62,7 +66,7 @@ public final class ChainRestart implements AutoCloseable {
         BasePath base = BasePath.open(scratch.resolve("old"));
         try {
             SnapshotFile.restore(snapshot, chain, verifier, base);
-            return new ChainRestart(chain.genesis(), scratch, base);
+            return new ChainRestart(chain, scratch, base);
         } catch (IOException | RuntimeException e) {
             base.close();
             throw e;
@@ -154,7 +158,8 @@ public final class ChainRestart implements AutoCloseable {
         try (BasePath base = BasePath.open(scratch.resolve("new"));
                 StoreRestorer restorer = new StagingDirectory(base, genesis.chain()).open()) {
             inherit(genesis, restorer);
-            new ChainSnapshots().derive(restorer, NO_PROGRESS);
+            inheritRecords(chain.snapshots(), restorer);
+            chain.snapshots().derive(restorer, NO_PROGRESS);
             if (!genesis.equals(successor(genesis.chain(), genesis.members(), parameters, restorer.buildTree()))) {
                 throw OperatorException.failure(
                         "the new genesis does not match the state or the rules of the old chain: "
@@ -195,13 +200,25 @@ public final class ChainRestart implements AutoCloseable {
     /** Writes the proven entries of the new state. */
     private void inherit(Genesis genesis, StoreRestorer restorer) {
         try (StateView view = oldStore.snapshot()) {
-            ChainSnapshots.forProven(
-                    view, batch -> restorer.put(RestartState.inherit(restorer.state(), batch), NO_PROGRESS));
+            ChainSnapshots.forAll(
+                    view,
+                    ChainSnapshots.PROVEN,
+                    batch -> restorer.put(RestartState.inherit(restorer.state(), batch), NO_PROGRESS));
         }
         restorer.put(
                 OperatorException.check(
                         "the new genesis: ", () -> RestartState.seatValidators(restorer.state(), genesis)),
                 NO_PROGRESS);
+    }
+
+    private void inheritRecords(ChainSnapshots layout, StoreRestorer restorer) {
+        try (StateView view = oldStore.snapshot()) {
+            ChainSnapshots.forAll(oldLayout.carried(view, view), ChainSnapshots.RECORDS, excerpts -> {
+                Overlay records = new Overlay(restorer.state());
+                layout.restore(records, excerpts);
+                restorer.put(new StateChanges(records.changes()), NO_PROGRESS);
+            });
+        }
     }
 
     @Override

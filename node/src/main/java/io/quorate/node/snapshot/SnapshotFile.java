@@ -3,9 +3,10 @@ package io.quorate.node.snapshot;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.quorate.api.application.Applications;
 import io.quorate.api.module.LoadedChain;
+import io.quorate.chain.ModuleSource;
 import io.quorate.chain.snapshot.ChainSnapshots;
-import io.quorate.chain.state.TreePages;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
@@ -13,6 +14,7 @@ import io.quorate.protocol.codec.SnapshotContent.Part;
 import io.quorate.protocol.codec.SnapshotContent.Reply;
 import io.quorate.protocol.codec.SnapshotContent.Request;
 import io.quorate.protocol.port.BlockStore.Head;
+import io.quorate.protocol.port.SortedState;
 import io.quorate.protocol.port.StateRange;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.receipt.TrustedBlock;
@@ -22,6 +24,7 @@ import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message.SnapshotMessage;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Rejection;
@@ -52,6 +55,9 @@ import java.util.zip.CheckedOutputStream;
 public final class SnapshotFile {
     private static final byte[] MAGIC = "quorate snapshot file 1\n".getBytes(StandardCharsets.US_ASCII);
 
+    /** Only a file with records has this line, so that 0.7.0 reads all others. */
+    private static final byte[] MAGIC_WITH_RECORDS = "quorate snapshot file 2\n".getBytes(StandardCharsets.US_ASCII);
+
     private static final String DOWNLOAD_ADVICE = "it is damaged or of another chain, so get it again";
 
     private SnapshotFile() {}
@@ -66,6 +72,8 @@ public final class SnapshotFile {
      */
     public static BlockHeader write(RocksBlockStore store, Genesis genesis, Optional<TrustedBlock> trusted, Path file)
             throws IOException {
+        ChainSnapshots layout = new ChainSnapshots(
+                genesis, ModuleSource.of(Applications.modules().all()));
         Head head = store.head().orElseThrow(() -> new StorageException("this base path has no blocks yet"));
         BlockHeader header = head.block().header();
         if (store.finalization(header.height()).isEmpty()) {
@@ -92,14 +100,19 @@ public final class SnapshotFile {
         try (StateView view = store.snapshot();
                 DataOutputStream out = new DataOutputStream(new CheckedOutputStream(
                         new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)), sum))) {
-            out.write(MAGIC);
+            SortedState carried = layout.carried(view, view);
+            boolean hasRecords = layout.records(view, view).groups() > 0;
+            out.write(hasRecords ? MAGIC_WITH_RECORDS : MAGIC);
             write(out, proof);
             for (int level = 0; level < ChainSnapshots.LEVELS; level++) {
-                if (write(out, view, ChainSnapshots.level(level)) == 0) {
+                if (write(out, carried, view.height(), ChainSnapshots.level(level)) == 0) {
                     break;
                 }
             }
-            write(out, view, ChainSnapshots.PROVEN);
+            write(out, carried, view.height(), ChainSnapshots.PROVEN);
+            if (hasRecords) {
+                write(out, carried, view.height(), ChainSnapshots.RECORDS);
+            }
             out.write(0);
             out.writeInt((int) sum.getValue());
         }
@@ -107,14 +120,12 @@ public final class SnapshotFile {
     }
 
     /** Writes all entries of a range, and returns their number. */
-    private static long write(DataOutputStream out, StateView view, StateRange range) throws IOException {
+    private static long write(DataOutputStream out, SortedState state, Height height, StateRange range)
+            throws IOException {
         long count = 0;
         byte[] from = range.from();
         while (true) {
-            Part part = Part.read(
-                    new TreePages(view, view),
-                    new Request(view.height(), from, range.to()),
-                    SnapshotContent.PART_BYTES);
+            Part part = Part.read(state, new Request(height, from, range.to()), SnapshotContent.PART_BYTES);
             write(out, part);
             count += part.entries().size();
             if (part.last()) {
@@ -175,7 +186,8 @@ public final class SnapshotFile {
     }
 
     private static Offer verifiedOffer(DataInputStream in, SnapshotVerifier verifier) throws IOException {
-        if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
+        byte[] line = in.readNBytes(MAGIC.length);
+        if (!Arrays.equals(line, MAGIC) && !Arrays.equals(line, MAGIC_WITH_RECORDS)) {
             throw new IllegalArgumentException(
                     "not a snapshot file of this version of quorate: check the path, or use the version that exported it");
         }

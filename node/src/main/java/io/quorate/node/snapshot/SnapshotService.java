@@ -2,7 +2,6 @@ package io.quorate.node.snapshot;
 
 import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.snapshot.ChainSnapshots;
-import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.network.p2p.PeerNetwork;
@@ -63,6 +62,7 @@ public final class SnapshotService implements AutoCloseable {
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
 
     private final SyncConfig config;
+    private final ChainSnapshots layout;
     private final PeerNetwork network;
     private final SnapshotSync sync;
     private final SnapshotServer server;
@@ -123,6 +123,7 @@ public final class SnapshotService implements AutoCloseable {
             Consumer<SyncStatus> onStatus,
             Consumer<Throwable> onFatal) {
         this.config = setup.config();
+        this.layout = setup.chain().snapshots();
         thread.setRemoveOnCancelPolicy(true);
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         this.network = network;
@@ -150,7 +151,7 @@ public final class SnapshotService implements AutoCloseable {
                 network.peerLimits(),
                 network::isNamed,
                 setup.own());
-        this.server = new SnapshotServer(config, store, new ChainSnapshots(), outbound, network.peerLimits());
+        this.server = new SnapshotServer(config, store, layout, outbound, network.peerLimits());
     }
 
     /** Restores the chain's state in the staging directory of a base path, with the memory of a command. */
@@ -163,7 +164,7 @@ public final class SnapshotService implements AutoCloseable {
         RocksLimits limits = RocksLimits.forRestoring(memory.restorer());
         return new Restoration(
                 chain::genesisBlock,
-                new ChainSnapshots(),
+                chain.snapshots(),
                 new StagingDirectory(base, chain.genesis().chain(), limits));
     }
 
@@ -176,8 +177,8 @@ public final class SnapshotService implements AutoCloseable {
         }
         SnapshotPolicy policy = new SnapshotPolicy(store, config.genesis(), interval, spacing);
         Runnable take = () -> policy.take()
-                .ifPresent(head -> store.snapshotOnDisk(view -> thread.execute(
-                        () -> serving(() -> server.add(head.block(), new TreePages(view, view), store.stateBytes())))));
+                .ifPresent(head -> store.snapshotOnDisk(view -> thread.execute(() ->
+                        serving(() -> server.add(head.block(), layout.carried(view, view), store.stateBytes())))));
         take.run();
         store.onCommit(commit -> take.run());
     }
@@ -200,7 +201,7 @@ public final class SnapshotService implements AutoCloseable {
     private void addIfProvable(RocksBlockStore store, StateView view) {
         BlockStore.ifReadable(() -> store.finalization(view.height()).flatMap(any -> store.block(view.height())))
                 .ifPresentOrElse(
-                        block -> server.add(block, new TreePages(view, view), store.stateBytes()), view::close);
+                        block -> server.add(block, layout.carried(view, view), store.stateBytes()), view::close);
     }
 
     private void awaitQueuedTasks() {

@@ -2,6 +2,7 @@ package io.quorate.node.snapshot;
 
 import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.snapshot.ChainSnapshots;
+import io.quorate.chain.state.Overlay;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -29,6 +30,7 @@ import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.state.StateView;
+import java.util.Arrays;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -43,6 +45,7 @@ import java.util.function.Consumer;
 public final class StoreCheck {
     private final RocksBlockStore store;
     private final Genesis genesis;
+    private final ChainSnapshots layout;
     private final BlockId first;
     private final SignatureScheme votes;
     private final Verifier verifier;
@@ -72,6 +75,7 @@ public final class StoreCheck {
     private StoreCheck(RocksBlockStore store, LoadedChain chain, SignatureScheme votes, Consumer<Progress> progress) {
         this.store = store;
         this.genesis = chain.genesis();
+        this.layout = chain.snapshots();
         this.first = chain.genesisBlock().block().id();
         this.votes = votes;
         this.verifier = Verifier.of(genesis, votes, SignatureSchemes.ed25519());
@@ -241,7 +245,7 @@ public final class StoreCheck {
         AtomicLong count = new AtomicLong();
         try (StateView view = store.snapshot()) {
             long leaves = view.readTree(StateTree::verify);
-            ChainSnapshots.forProven(view, batch -> {
+            ChainSnapshots.forAll(view, ChainSnapshots.PROVEN, batch -> {
                 for (StateEntry entry : batch) {
                     if (!view.prove(entry.key()).includes(root, entry.key().toBytes(), entry.value())) {
                         throw new IllegalArgumentException("the entry " + entry.key() + " is not in the state");
@@ -252,9 +256,25 @@ public final class StoreCheck {
             if (leaves != count.get() || !view.root().equals(root)) {
                 throw new InconsistencyException("the state after " + head + " lacks entries");
             }
+            checkSideEntries(view);
             return leaves;
         } catch (IllegalArgumentException e) {
             throw new InconsistencyException("the state differs from the root in " + head + ": " + e.getMessage());
         }
+    }
+
+    /** The records must pass the checks of a node that fetches them, and the indexes must have all that follows from them. */
+    private void checkSideEntries(StateView view) {
+        AtomicLong bytes = new AtomicLong();
+        ChainSnapshots.forAll(layout.carried(view, view), ChainSnapshots.RECORDS, excerpts -> {
+            layout.restore(new Overlay(view), excerpts);
+            progress.accept(new Progress(
+                    "MB of logs", bytes.addAndGet(StateEntry.bytes(excerpts)) / 1_000_000, Optional.empty()));
+        });
+        layout.deriveIndexes(view, view, (key, value) -> {
+            if (view.get(key).filter(stored -> Arrays.equals(stored, value)).isEmpty()) {
+                throw new IllegalArgumentException("the entry " + key + " of an index is wrong or missing");
+            }
+        });
     }
 }

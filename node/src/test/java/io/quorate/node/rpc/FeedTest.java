@@ -2,6 +2,7 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.json.JsonStyle;
 import io.quorate.network.http.SocketPeer;
 import io.quorate.network.transport.Clocks;
 import io.quorate.network.transport.Origin;
@@ -85,7 +86,8 @@ class FeedTest {
     }
 
     private static void subscribe(JsonRpc rpc, Subscriber subscriber, String topic, long from) {
-        Subscriber.Message message = subscriber.message(new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0), false);
+        Subscriber.Message message =
+                subscriber.message(new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0), JsonStyle.FULL);
         String call =
                 "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"subscribe\",\"params\":[\"" + topic + "\"," + from + "]}";
         byte[] answer = rpc.answer(call.getBytes(StandardCharsets.UTF_8), message)

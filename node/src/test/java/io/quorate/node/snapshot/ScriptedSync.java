@@ -2,7 +2,6 @@ package io.quorate.node.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.SnapshotContent;
@@ -147,7 +146,7 @@ final class ScriptedSync implements Network {
                 () -> rules,
                 SnapshotSample.SCHEME,
                 store,
-                new Restoration(sample::first, new ChainSnapshots(), staging),
+                new Restoration(sample::first, sample.layout(), staging),
                 this,
                 new PeerLimits(new LimitTree(WorkClocks.of(() -> 0)), this::scope),
                 peer -> server(peer).configured,

@@ -3,6 +3,7 @@ package io.quorate.node.snapshot;
 import io.quorate.api.application.Applications;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.chain.Chain;
+import io.quorate.chain.ModuleSource;
 import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.TreePages;
@@ -183,7 +184,7 @@ final class SnapshotSample {
     /** The pages of the tree, then the proven entries. */
     List<StateEntry> entries() {
         List<StateEntry> entries = new ArrayList<>(state().entries(new byte[] {0}, new byte[] {1}, Integer.MAX_VALUE));
-        ChainSnapshots.forProven(state(), entries::addAll);
+        ChainSnapshots.forAll(state(), ChainSnapshots.PROVEN, entries::addAll);
         return entries;
     }
 
@@ -274,5 +275,10 @@ final class SnapshotSample {
         stateRoot = state.root();
         offer = offer(HEIGHT);
         return this;
+    }
+
+    ChainSnapshots layout() {
+        return new ChainSnapshots(
+                genesis, ModuleSource.of(Applications.modules().all()));
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.node.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.ModuleSource;
 import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleTree;
@@ -105,7 +106,7 @@ class SnapshotServerTest {
         server = new SnapshotServer(
                 new SyncConfig(genesis, SyncConfig.History.KEEP, Optional.empty(), Optional.empty()),
                 store,
-                new ChainSnapshots(),
+                new ChainSnapshots(genesis, ModuleSource.of(List.of())),
                 network,
                 new PeerLimits(
                         new LimitTree(WorkClocks.of(() -> nanos)),

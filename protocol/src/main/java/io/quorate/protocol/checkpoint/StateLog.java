@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 
 /**
  * Encodes and decodes what a block changed in the state:
@@ -26,8 +27,17 @@ public final class StateLog {
 
     /** Leaves out the tree, which follows from the entries. */
     public static byte[] encode(StateChanges changes) {
+        return encode(changes, (_, _) -> true);
+    }
+
+    /** The same for some of the changes. */
+    public static byte[] encode(StateChanges changes, BiPredicate<StateKey, Optional<byte[]>> wanted) {
         List<Map.Entry<StateKey, Optional<byte[]>>> logged = new ArrayList<>();
-        changes.forEach((key, value) -> logged.add(Map.entry(key, value)));
+        changes.forEach((key, value) -> {
+            if (wanted.test(key, value)) {
+                logged.add(Map.entry(key, value));
+            }
+        });
         int size = 0;
         for (Map.Entry<StateKey, Optional<byte[]>> change : logged) {
             size += Short.BYTES + change.getKey().length() + Integer.BYTES;

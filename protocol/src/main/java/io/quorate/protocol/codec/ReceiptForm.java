@@ -33,8 +33,8 @@ final class ReceiptForm {
             case Receipt.Entry entry -> wire.setEntry(entry(entry));
             case Receipt.Entries several -> {
                 several.entries().forEach(entry -> wire.getEntriesBuilder().addEntries(entry(entry)));
-                several.predecessors()
-                        .forEach(value -> wire.getEntriesBuilder().addPredecessors(ByteString.copyFrom(value)));
+                several.predecessors().forEach(value -> wire.getEntriesBuilder().addPredecessors(ToWire.shared(value)));
+                several.runs().forEach(run -> wire.getEntriesBuilder().addRuns(run(run)));
             }
             case Receipt.Execution execution -> {
                 wire.setExecution(Wire.ExecutionClaim.newBuilder()
@@ -51,6 +51,13 @@ final class ReceiptForm {
             case Receipt.Unexecuted unexecuted -> wire.setUnexecuted(unexecuted(unexecuted));
         }
         return wire;
+    }
+
+    private static Wire.Run run(Receipt.Run run) {
+        return Wire.Run.newBuilder()
+                .addAllValues(run.values().stream().map(ToWire::shared).toList())
+                .addAllSiblings(run.siblings().stream().map(ReceiptForm::bytes).toList())
+                .build();
     }
 
     private static Wire.UnexecutedClaim unexecuted(Receipt.Unexecuted unexecuted) {
@@ -148,13 +155,18 @@ final class ReceiptForm {
                         wire.getEntries().getEntriesList().stream()
                                 .map(ReceiptForm::entry)
                                 .toList(),
-                        wire.getEntries().getPredecessorsList().stream()
-                                .map(ByteString::toByteArray)
+                        arrays(wire.getEntries().getPredecessorsList()),
+                        wire.getEntries().getRunsList().stream()
+                                .map(run -> new Receipt.Run(arrays(run.getValuesList()), hashes(run.getSiblingsList())))
                                 .toList());
             case EXECUTION -> execution(wire.getExecution());
             case UNEXECUTED -> unexecuted(wire.getUnexecuted());
             case CLAIM_NOT_SET -> throw new IllegalArgumentException("a receipt has no claim");
         };
+    }
+
+    private static List<byte[]> arrays(List<ByteString> wire) {
+        return wire.stream().map(ByteString::toByteArray).toList();
     }
 
     private static Receipt.Execution execution(Wire.ExecutionClaim wire) {

@@ -1,17 +1,26 @@
 package io.quorate.protocol.consensus;
 
 import io.quorate.protocol.port.EpochRules;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Transaction;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The settings of consensus that hold for all epochs. Those of one epoch are its {@link EpochRules}.
  *
  * @param haltHeight no block above this height is notarized
+ * @param opening the transactions with which this replica begins block 1, if it proposes that at some time
  */
-public record ConsensusConfig(ChainId chain, Optional<Height> haltHeight, BlockMemory blockMemory) {
+public record ConsensusConfig(
+        ChainId chain,
+        Optional<Height> haltHeight,
+        BlockMemory blockMemory,
+        Function<BlockTime, List<Transaction>> opening) {
     /** Votes and proposals are accepted for views at most this far from the current one. */
     public static final int WINDOW = 64;
 

@@ -4,6 +4,7 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Checks;
 import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.port.Application.Link;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
@@ -110,6 +111,11 @@ public record GuardedApplication(Application application) implements Application
             @Override
             public Optional<Rejection> checkAdmission(BlockTime time, Transaction transaction) {
                 return guarded(() -> checks.checkAdmission(time, transaction));
+            }
+
+            @Override
+            public Optional<Link> link(Transaction transaction) {
+                return checks.link(transaction);
             }
         };
     }

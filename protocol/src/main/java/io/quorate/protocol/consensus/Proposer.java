@@ -10,6 +10,7 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
@@ -176,6 +177,9 @@ final class Proposer {
         MerkleState state = tree.stateAfter(parent.id());
         budget.learn(now);
         Choice choice = new Choice(application.checks(state), time, tree.transactionsAbove(parent.id()));
+        if (parent.height().equals(Height.ZERO)) {
+            config.opening().apply(time).forEach(choice::offer);
+        }
         // consensus.md, Blocks and execution: while too much is not final, the block stays empty, so that the backlog
         // fits into the memory of every node.
         if (!tree.isBacklogged(parent)) {

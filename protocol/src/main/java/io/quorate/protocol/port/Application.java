@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 
 /**
@@ -44,8 +45,8 @@ public interface Application {
     /**
      * Like {@link #execute}, for a leader. The result is that of a valid block with some of the transactions, in their
      * order; the results name them. The block ends where the work would exceed the limit, but not before the first
-     * transaction. It omits transactions whose execution shows that a used-up balance would have to pay for them, and
-     * those of a member that has had its share of the work.
+     * transaction. It omits transactions whose execution shows that a used-up balance would have to pay for them, those that are
+     * {@linkplain Link#isEarly() early}, and those of a member that has had its share of the work.
      *
      * @param workPerSource the most work that is such a share, which the last transaction of a source may exceed; it is asked before each
      *     transaction, and never rises
@@ -60,8 +61,8 @@ public interface Application {
      * the transaction has expired, expires too far in the future, was executed already, {@link #checkSender} rejects
      * it, or it is outside the {@linkplain Share#lane lane} and its member's balance is used up. {@code execute}
      * returns {@link Outcome.Invalid} exactly if this rejects one of the transactions, an id occurs twice, more than
-     * {@link #MAX_EVIDENCE_PER_BLOCK} transactions hold evidence, the work exceeds the application's limit, or a
-     * used-up balance would have to pay for a transaction of a lane. A node that cannot read its transaction index may
+     * {@link #MAX_EVIDENCE_PER_BLOCK} transactions hold evidence, the work exceeds the application's limit, a transaction is
+     * {@linkplain Link#isEarly() early}, or a used-up balance would have to pay for a transaction of a lane. A node that cannot read its transaction index may
      * reject more here, but not in {@code execute}.
      */
     Optional<Rejection> checkInclusion(ReadableState parent, BlockTime time, Transaction transaction);
@@ -135,7 +136,22 @@ public interface Application {
 
         /** See {@link Application#checkAdmission}. */
         Optional<Rejection> checkAdmission(BlockTime time, Transaction transaction);
+
+        /** The place of a transaction in a series, if it has one. The sender must be an active key. */
+        default Optional<Link> link(Transaction transaction) {
+            return Optional.empty();
+        }
     }
+
+    /**
+     * The place of a transaction among others that must execute in their order (ledger.md, Series).
+     *
+     * @param series names the series, which belongs to one member
+     * @param previous the number that the series must have reached
+     * @param last the number to which the transaction brings it
+     * @param isEarly whether a block of some time may not hold the transaction yet, if it were the next to execute on a state
+     */
+    record Link(String series, long previous, long last, BiPredicate<ReadableState, BlockTime> isEarly) {}
 
     /** The names of the modules that an admitted transaction calls, for messages to the operator. */
     default List<String> modulesCalledBy(Transaction transaction) {

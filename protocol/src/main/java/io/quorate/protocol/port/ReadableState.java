@@ -15,4 +15,9 @@ public interface ReadableState {
     default boolean hasExecuted(Transaction transaction) {
         return get(IndexedTransaction.key(transaction.id())).isPresent();
     }
+
+    /** Returns what to throw for a {@linkplain StateKey#isSideEntry side entry} that is wrong or missing. A store also tells the operator. */
+    default StorageException damaged(String what) {
+        return new StorageException("the state is damaged: " + what);
+    }
 }

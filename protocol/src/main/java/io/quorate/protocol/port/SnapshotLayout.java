@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 
 /**
  * How an application's state is transferred and verified: first its Merkle tree, level by level from the root, then the
- * entries that the tree proves. The receiver derives all other entries. Stateless and thread-safe.
+ * entries that the tree proves, then the records to which these commit. The receiver derives all other entries. Stateless and thread-safe.
  */
 public interface SnapshotLayout {
     /** The keys of one level of the tree, in ranges that can be fetched in parallel; none below the deepest level. */
@@ -19,6 +19,17 @@ public interface SnapshotLayout {
 
     /** The keys of the proven entries, in ranges that can be fetched in parallel. */
     List<StateRange> provenEntries();
+
+    /** The records of a state that has all its proven entries. Both arguments are that state. */
+    Records records(ReadableState state, SortedState sorted);
+
+    /**
+     * What a snapshot has after its proven entries.
+     *
+     * @param groups how many entries are {@linkplain Audit.Valid#missing missing} before any has arrived
+     * @param ranges can be fetched in parallel
+     */
+    record Records(long groups, List<StateRange> ranges) {}
 
     /** Whether a receiver could verify all entries of a range. */
     boolean isProvable(StateRange range);

@@ -113,6 +113,11 @@ public final class StateChanges {
         }
 
         @Override
+        public StorageException damaged(String what) {
+            return base.damaged(what);
+        }
+
+        @Override
         public <T> T readTree(Function<TreeNode, T> reader) {
             List<TreeNode> deltas = newestFirst.stream().map(StateChanges::tree).toList();
             return base.readTree(root -> reader.apply(StateTree.stack(deltas, root)));

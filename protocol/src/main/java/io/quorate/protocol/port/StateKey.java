@@ -12,6 +12,15 @@ public final class StateKey implements Comparable<StateKey> {
     /** The lowest first byte of a {@linkplain #isProven proven} key. */
     public static final byte FIRST_PROVEN = 0x20;
 
+    /** The first byte of the keys of modules' indexes whose entries can change. */
+    public static final byte MUTABLE_INDEX = 0x03;
+
+    /** The first byte of the keys of <i>records</i>: entries that are no leaves, but to which a leaf commits. */
+    public static final byte RECORD = 0x10;
+
+    /** The first byte of the keys of modules' indexes whose entries never change. */
+    public static final byte IMMUTABLE_INDEX = 0x11;
+
     private final byte[] bytes;
     /** The cached hash code, as keys are looked up many times; 0 until it is computed, by any thread. */
     private int hash;
@@ -48,10 +57,23 @@ public final class StateKey implements Comparable<StateKey> {
     }
 
     /**
-     * Whether the entry is a leaf of the Merkle tree. All others are derived: they can be recomputed from the leaves.
+     * Whether the entry is a leaf of the Merkle tree. All others are {@linkplain #RECORD records}, or can be derived from the leaves and records.
      */
     public boolean isProven() {
         return Byte.toUnsignedInt(bytes[0]) >= FIRST_PROVEN;
+    }
+
+    /** Whether a module keeps the entry beside the tree, as a record or in an index (ledger.md, State). */
+    public boolean isSideEntry() {
+        return bytes[0] == MUTABLE_INDEX || isWrittenOnce();
+    }
+
+    /**
+     * Whether the entry is never changed, nor written again after its deletion. A store writes it straight to its final place. So a
+     * reader may find it in the state of an earlier block too, and a scan may find it after its deletion.
+     */
+    public boolean isWrittenOnce() {
+        return bytes[0] == RECORD || bytes[0] == IMMUTABLE_INDEX;
     }
 
     /** A copy of the bytes. */

@@ -7,7 +7,8 @@ import java.util.Arrays;
 public record StateRange(byte[] from, byte[] to) {
     /** Whether a key is in this range. */
     public boolean contains(StateKey key) {
-        return Arrays.compareUnsigned(from, key.toBytes()) <= 0 && Arrays.compareUnsigned(key.toBytes(), to) < 0;
+        byte[] bytes = key.toBytes();
+        return Arrays.compareUnsigned(from, bytes) <= 0 && Arrays.compareUnsigned(bytes, to) < 0;
     }
 
     /** The rest of this range after one of its keys. */

@@ -3,6 +3,7 @@ package io.quorate.protocol.receipt;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Receipt;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,11 @@ public interface EntryNames {
 
     /** Whether the later of two values of a kind contains a hash of all of the earlier one, and so proves it. */
     default boolean precedes(String kind, byte[] earlier, byte[] later) {
+        return false;
+    }
+
+    /** Whether an entry, which is proven, commits to the values of a run. */
+    default boolean commitsTo(Receipt.Entry entry, Receipt.Run run) {
         return false;
     }
 }

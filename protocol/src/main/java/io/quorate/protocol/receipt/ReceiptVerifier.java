@@ -326,6 +326,12 @@ public final class ReceiptVerifier {
                     "the hashes do not link the entries: one was changed, left out or moved");
             later = Optional.of(earlier);
         }
+        for (Receipt.Run run : several.runs()) {
+            require(
+                    Check.LINKS,
+                    names.commitsTo(several.entries().getFirst(), run),
+                    "the hashes do not link the entries to the state: one was changed, left out or moved");
+        }
     }
 
     private void check(BlockHeader header, Receipt.Unexecuted unexecuted) throws CheckFailedException {

@@ -144,7 +144,8 @@ public final class Replica implements Ingress.Knowledge {
         this.effects = new ConsensusEffects(
                 services, keeper, signer, proposals, pool, evidenceGossip, this::state, this::onCertificate);
         this.consensus = new Consensus(
-                new ConsensusConfig(config.genesis().chain(), config.haltHeight(), config.blockMemory()),
+                new ConsensusConfig(
+                        config.genesis().chain(), config.haltHeight(), config.blockMemory(), config.opening()),
                 new ConsensusPorts(
                         effects,
                         effects,

@@ -10,6 +10,7 @@ import io.quorate.protocol.mempool.Mempool;
 import io.quorate.protocol.mempool.RecentPeak;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Share;
+import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.replica.TransactionRouter.Arrival;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
@@ -21,6 +22,7 @@ import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,6 +50,7 @@ final class TransactionPool {
     private final Mempool mempool;
     private final RecentPeak peak = new RecentPeak(2 * Replica.TICKS_PER_SECOND);
     private final DivergenceIsolation isolation;
+    private final SeriesOrder series;
     /**
      * This replica's own transactions with evidence. Their number is bounded by the evidence pool and their lifetime.
      */
@@ -81,6 +84,9 @@ final class TransactionPool {
                 mempool,
                 transaction -> application.share(replicaPorts.store().state(), transaction),
                 application::modulesCalledBy);
+        BlockStore store = replicaPorts.store();
+        this.series = new SeriesOrder(link -> link.isEarly()
+                .test(store.state(), store.head().orElseThrow().block().header().time()));
     }
 
     /**
@@ -88,6 +94,13 @@ final class TransactionPool {
      * not an error.
      */
     Optional<Rejection> add(
+            Verified<Transaction> verified, Optional<PeerId> from, ConsensusState state, BlockTime now) {
+        Optional<Rejection> rejection = addOne(verified, from, state, now);
+        releaseHeld(state, now);
+        return rejection;
+    }
+
+    private Optional<Rejection> addOne(
             Verified<Transaction> verified, Optional<PeerId> from, ConsensusState state, BlockTime now) {
         Transaction transaction = verified.value();
         Arrival arrival = new Arrival(transaction, from);
@@ -116,15 +129,38 @@ final class TransactionPool {
         }
         if (admission instanceof Admission.Added) {
             Entry entry = mempool.entry(transaction.id()).orElseThrow();
-            allowance.added(entry, arrival, state.parameters().limits());
+            SeriesOrder.Verdict verdict = checks.link(transaction)
+                    .map(link -> series.add(new SeriesOrder.Linked(entry, link, arrival), now))
+                    .orElse(SeriesOrder.Verdict.READY);
+            if (verdict == SeriesOrder.Verdict.REFUSED) {
+                mempool.remove(List.of(transaction.id()));
+                return Rejection.because(
+                        RejectionCode.TOO_MANY_PENDING,
+                        "too many transactions of member " + share.member() + " wait for earlier ones; retry later");
+            }
+            if (verdict == SeriesOrder.Verdict.READY) {
+                allowance.added(entry, arrival, state.parameters().limits());
+                added.add(arrival);
+                addedSoFar++;
+                arrivals.add(arrival);
+                replicaPorts.observer().pooled(transaction);
+            }
             sortOut(entry, now);
-            added.add(arrival);
-            addedSoFar++;
-            arrivals.add(arrival);
             peak.record(mempool.count());
-            replicaPorts.observer().pooled(transaction);
         }
         return Optional.empty();
+    }
+
+    /** Puts the held transactions whose turn has come behind their predecessors. Returns whether there were any. */
+    private boolean releaseHeld(ConsensusState state, BlockTime now) {
+        long before = addedSoFar;
+        for (var due = series.takeDue(); due.isPresent(); due = series.takeDue()) {
+            Entry entry = due.get().entry();
+            mempool.remove(List.of(entry.transaction().id()));
+            // One that is refused now is dropped, like one that is evicted.
+            var _ = addOne(entry.verified(), due.get().arrival().from(), state, now);
+        }
+        return addedSoFar > before;
     }
 
     /**
@@ -165,14 +201,17 @@ final class TransactionPool {
         Set<TransactionId> proposed = new LinkedHashSet<>();
         inFlight.forEach(block -> block.transactions().forEach(each -> proposed.add(each.id())));
         return transactions
-                .filter(each -> !proposed.contains(each.id()) && canBeProposed(each, now))
+                .filter(each -> !proposed.contains(each.id()) && canBeProposed(each, proposed, now))
                 .findFirst();
     }
 
     private boolean startsTimer(Transaction transaction, BlockTime now) {
-        return !expiresSoon(transaction, now)
-                && !isolation.isIsolated(transaction.id())
-                && !allowance.isWithheld(transaction.id());
+        return !expiresSoon(transaction, now) && !isolation.isIsolated(transaction.id()) && !waits(transaction.id());
+    }
+
+    /** Whether a transaction may be neither forwarded nor proposed yet. */
+    private boolean waits(TransactionId id) {
+        return allowance.isWithheld(id) || series.isHeld(id);
     }
 
     private static boolean expiresSoon(Transaction transaction, BlockTime now) {
@@ -180,15 +219,15 @@ final class TransactionPool {
     }
 
     /**
-     * Takes the withheld transactions for which their members have room again, and returns whether there are any. They count as
-     * added in this step, so that a leader proposes them.
+     * Takes the withheld transactions for which their members have room again, and the held ones whose turn has come. Returns whether there
+     * are any. They count as added in this step, so that a leader proposes them.
      */
     boolean releaseWithheld(ConsensusState state, BlockTime now) {
         List<Arrival> released = allowance.release(state.parameters().limits(), each -> !expiresSoon(each, now));
         added.addAll(released);
         addedSoFar += released.size();
         arrivals.addAll(released);
-        return !released.isEmpty();
+        return releaseHeld(state, now) || !released.isEmpty();
     }
 
     /** Queues the transactions of this step for the peers that need them. */
@@ -204,7 +243,7 @@ final class TransactionPool {
 
     private List<Arrival> allowed(List<Arrival> some) {
         return some.stream()
-                .filter(arrival -> !allowance.isWithheld(arrival.transaction().id()))
+                .filter(arrival -> !waits(arrival.transaction().id()))
                 .toList();
     }
 
@@ -234,7 +273,15 @@ final class TransactionPool {
     }
 
     boolean canBeProposed(Transaction transaction, BlockTime now) {
+        return canBeProposed(transaction, Collections.emptySet(), now);
+    }
+
+    /** Nobody must wait for a successor: its predecessor may be one that no leader is made to propose. */
+    private boolean canBeProposed(Transaction transaction, Set<TransactionId> proposed, BlockTime now) {
         return startsTimer(transaction, now)
+                && series.predecessorOf(transaction.id())
+                        .map(proposed::contains)
+                        .orElse(true)
                 && checks.checkInclusion(now, transaction).isEmpty();
     }
 
@@ -245,9 +292,8 @@ final class TransactionPool {
                 break;
             }
         }
-        Predicate<Transaction> isLeftOut = isolation
-                .leftOut()
-                .or(transaction -> own.containsKey(transaction.id()) || allowance.isWithheld(transaction.id()));
+        Predicate<Transaction> isLeftOut =
+                isolation.leftOut().or(transaction -> own.containsKey(transaction.id()) || waits(transaction.id()));
         mempool.offerInTurns(isLeftOut.or(block));
     }
 
@@ -309,6 +355,10 @@ final class TransactionPool {
         isolation.expire(time);
         banned.values().removeIf(time::isAfter);
         own.values().removeIf(transaction -> time.isAfter(transaction.expiry()));
+        List<Transaction> stranded = series.review(time);
+        if (!stranded.isEmpty()) {
+            drop(stranded);
+        }
     }
 
     /**

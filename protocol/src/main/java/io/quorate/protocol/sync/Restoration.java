@@ -35,13 +35,19 @@ public final class Restoration implements AutoCloseable {
     private static final double TREE_SHARE = 0.6;
 
     private static final int MIN_COPIED_LEAVES = 2_000;
+    private static final int PROGRESS_BYTES = Long.BYTES + BlockHeader.BYTES;
 
     private final Supplier<Commit> genesis;
     private final SnapshotLayout layout;
     private final StagingStore.Area area;
     private Optional<StagingStore> staging = Optional.empty();
     private Optional<BlockHeader> current = Optional.empty();
+    /** How many pages and proven entries are known to be missing or, once there are {@link #records}, how many groups of these. */
     private long missing;
+
+    /** Present once all proven entries are staged. */
+    private Optional<SnapshotLayout.Records> records = Optional.empty();
+
     private Optional<LeafSet> leaves = Optional.empty();
     private Optional<DoubleConsumer> observer = Optional.empty();
 
@@ -69,6 +75,9 @@ public final class Restoration implements AutoCloseable {
         if (missing == 0) {
             return 1;
         }
+        if (records.isPresent()) {
+            return 1 - (double) missing / records.get().groups();
+        }
         double known = expected() == 0 ? 0 : Math.min(1, (double) missing / expected);
         boolean hasEntries =
                 layout.provenEntries().stream().anyMatch(range -> last(range).isPresent());
@@ -91,14 +100,31 @@ public final class Restoration implements AutoCloseable {
             staging = Optional.of(area.open());
             staging.orElseThrow().progress().ifPresent(progress -> {
                 missing = ByteBuffer.wrap(progress).getLong();
-                current = Optional.of(BlockHeader.fromBytes(Arrays.copyOfRange(progress, Long.BYTES, progress.length)));
+                current = Optional.of(BlockHeader.fromBytes(Arrays.copyOfRange(progress, Long.BYTES, PROGRESS_BYTES)));
+                if (progress.length > PROGRESS_BYTES) {
+                    records = Optional.of(layout.records(staging().state(), staging()));
+                }
+                beginRecordsIfDue();
             });
         }
         return staging.orElseThrow();
     }
 
+    private void beginRecordsIfDue() {
+        if (missing == 0 && records.isEmpty()) {
+            records = Optional.of(layout.records(staging().state(), staging()));
+            missing = records.get().groups();
+        }
+    }
+
+    /** The ranges of the records; none while proven entries are missing. */
+    List<StateRange> recordRanges() {
+        return records.map(SnapshotLayout.Records::ranges).orElse(List.of());
+    }
+
+    /** A further byte says that the number is one of groups. */
     private byte[] progress() {
-        return ByteBuffer.allocate(Long.BYTES + BlockHeader.BYTES)
+        return ByteBuffer.allocate(PROGRESS_BYTES + (recordRanges().isEmpty() ? 0 : 1))
                 .putLong(missing)
                 .put(current.orElseThrow().toBytes())
                 .array();
@@ -132,11 +158,15 @@ public final class Restoration implements AutoCloseable {
 
     /** Verifies entries and keeps them; or keeps none, and returns why. */
     public Optional<SnapshotLayout.Audit.Invalid> add(List<StateEntry> entries) {
+        if (records.isEmpty() && entries.stream().anyMatch(entry -> entry.key().first() == StateKey.RECORD)) {
+            return Optional.of(new SnapshotLayout.Audit.Invalid("records have come before all proven entries", true));
+        }
         SnapshotLayout.Audit audit =
                 layout.audit(stagedBefore(entries), current.orElseThrow().stateRoot(), entries, knownLeaves(entries));
         if (audit instanceof SnapshotLayout.Audit.Valid valid) {
             missing += valid.missing();
             staging().put(valid.changes(), progress());
+            beginRecordsIfDue();
             observer.ifPresent(listening -> listening.accept(stagedShare()));
             return Optional.empty();
         }
@@ -149,6 +179,7 @@ public final class Restoration implements AutoCloseable {
      */
     private Predicate<LeafChange> knownLeaves(List<StateEntry> entries) {
         if (leaves.isEmpty()
+                && records.isEmpty()
                 && missing >= MIN_COPIED_LEAVES
                 && !entries.isEmpty()
                 && entries.getFirst().key().isProven()) {
@@ -162,7 +193,8 @@ public final class Restoration implements AutoCloseable {
     /** The staged state. Usually no key from the first to the last of these entries is staged, which takes only one read to find out. */
     private ReadableState stagedBefore(List<StateEntry> entries) {
         ReadableState staged = staging().state();
-        if (entries.isEmpty()) {
+        // The key of an excerpt says only where it ends.
+        if (entries.isEmpty() || entries.getFirst().key().first() == StateKey.RECORD) {
             return staged;
         }
         StateRange span = new StateRange(
@@ -223,6 +255,7 @@ public final class Restoration implements AutoCloseable {
         staging.ifPresent(StagingStore::close);
         staging = Optional.empty();
         current = Optional.empty();
+        records = Optional.empty();
         leaves = Optional.empty();
         expected = 0;
     }

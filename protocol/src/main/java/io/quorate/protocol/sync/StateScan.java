@@ -7,14 +7,20 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** One pass over a snapshot: hands out the ranges of each level of the tree in turn, then those of the entries. */
+/** One pass over a snapshot: hands out the ranges of each level of the tree in turn, then those of the entries, then those of the records. */
 final class StateScan {
     private final Restoration restoration;
     private final boolean resumes;
     private final Deque<StateRange> waiting = new ArrayDeque<>();
     private int inFlight;
     private int level;
-    private boolean lastStage;
+    private Stage stage = Stage.TREE;
+
+    private enum Stage {
+        TREE,
+        ENTRIES,
+        RECORDS
+    }
 
     /** @param resumes whether each range begins after the last of its keys that is staged */
     StateScan(Restoration restoration, boolean resumes) {
@@ -34,13 +40,16 @@ final class StateScan {
     void release(Optional<StateRange> rest) {
         inFlight--;
         rest.ifPresent(waiting::addFirst);
-        if (waiting.isEmpty() && inFlight == 0 && !lastStage) {
+        if (isDone() && stage == Stage.ENTRIES) {
+            stage = Stage.RECORDS;
+            begin(restoration.recordRanges());
+        } else if (isDone() && stage == Stage.TREE) {
             SnapshotLayout layout = restoration.layout();
             boolean deeper = layout.treeLevel(level).stream()
                     .anyMatch(range -> restoration.last(range).isPresent());
             List<StateRange> below = layout.treeLevel(++level);
-            lastStage = !deeper || below.isEmpty();
-            begin(lastStage ? layout.provenEntries() : below);
+            stage = deeper && !below.isEmpty() ? Stage.TREE : Stage.ENTRIES;
+            begin(stage == Stage.TREE ? below : layout.provenEntries());
         }
     }
 

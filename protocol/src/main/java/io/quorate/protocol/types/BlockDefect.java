@@ -26,6 +26,8 @@ public enum BlockDefect implements Rejection.Code {
     TOO_MUCH_EVIDENCE,
     /** Executing the transactions takes more work than a block may. */
     BLOCK_WORK_EXCEEDED,
+    /** A transaction comes before one that it must follow. */
+    EARLY_TRANSACTION,
     /** Executing the block gives another state or other results than its header states. */
     WRONG_RESULT,
     /** An ancestor of the block is invalid. */

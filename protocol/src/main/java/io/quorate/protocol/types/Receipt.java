@@ -112,8 +112,9 @@ public record Receipt(
      *
      * @param predecessors values that need no Merkle proof, oldest first. The last entry contains a hash of the last of
      *     them, and each of them a hash of the one before
+     * @param runs values to which the first entry commits
      */
-    public record Entries(List<Entry> entries, List<byte[]> predecessors) implements Claim {
+    public record Entries(List<Entry> entries, List<byte[]> predecessors, List<Run> runs) implements Claim {
         /**
          * Copies the lists.
          *
@@ -125,12 +126,39 @@ public record Receipt(
                     "a claim has 1 to " + MAX_ENTRIES + " entries");
             require(entries.stream().allMatch(entry -> entry.parts.isEmpty()), "one of several entries has parts");
             require(predecessors.size() <= MAX_ENTRIES, "a claim has at most " + MAX_ENTRIES + " predecessors");
+            require(
+                    runs.stream().mapToInt(run -> run.values().size()).sum() <= MAX_ENTRIES,
+                    "the runs of a claim have at most " + MAX_ENTRIES + " values");
             entries = List.copyOf(entries);
             predecessors = List.copyOf(predecessors);
+            runs = List.copyOf(runs);
+        }
+
+        public Entries(List<Entry> entries, List<byte[]> predecessors) {
+            this(entries, predecessors, List.of());
         }
 
         public Entries(List<Entry> entries) {
             this(entries, List.of());
+        }
+    }
+
+    /**
+     * Consecutive values of a list whose Merkle root is in an entry of the state.
+     *
+     * @param values oldest first. Each contains a hash of the one before
+     * @param siblings the audit path of the last, from the leaf's level up
+     */
+    public record Run(List<byte[]> values, List<Hash> siblings) {
+        /**
+         * Copies the lists.
+         *
+         * @throws IllegalArgumentException if there is no value
+         */
+        public Run {
+            require(!values.isEmpty(), "a run has a value");
+            values = List.copyOf(values);
+            siblings = List.copyOf(siblings);
         }
     }
 

@@ -49,7 +49,7 @@ class ReentrantEffectsTest {
         store.commit(GenesisBlock.of(chain.genesis, application));
         EpochRules rules = EpochRules.after(store.state(), application, chain.genesis);
         Consensus consensus = new Consensus(
-                new ConsensusConfig(chain.genesis.chain(), Optional.empty(), BlockMemory.FULL),
+                new ConsensusConfig(chain.genesis.chain(), Optional.empty(), BlockMemory.FULL, _ -> List.of()),
                 new ConsensusPorts(
                         port(Effects.class, rules),
                         port(Queries.class, rules),

@@ -2,7 +2,7 @@ package io.quorate.sdk;
 
 import io.quorate.api.text.Quoted;
 import io.quorate.apps.log.client.AboutLog;
-import io.quorate.apps.log.client.AppendConditions;
+import io.quorate.apps.log.client.AppendTransaction;
 import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.LogClient;
 import io.quorate.apps.log.client.LogEntry;
@@ -11,12 +11,15 @@ import io.quorate.apps.log.client.PageSize;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.UnprovenException;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.modules.log.LogCalls;
+import io.quorate.modules.proto.LogV3Proto;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -29,7 +32,7 @@ final class AppendProof {
     private final ChainAccess chain;
     private final String log;
     private final String member;
-    private final AppendConditions conditions;
+
     private final PageSize pages;
 
     /** The index of the last entry that was proven to be new. */
@@ -37,11 +40,11 @@ final class AppendProof {
 
     private record Claim(NewEntry entry, LogAnswers.Appended outcome) {}
 
-    AppendProof(ChainAccess chain, String log, String member, AppendConditions conditions) {
+    AppendProof(ChainAccess chain, String log, String member) {
         this.chain = chain;
         this.log = log;
         this.member = member;
-        this.conditions = conditions;
+
         this.pages =
                 new PageSize(AboutLog.MAX_ENTRIES, chain.client().connection().timeout());
     }
@@ -67,13 +70,13 @@ final class AppendProof {
             }
         }
         while (!claims.isEmpty()) {
-            proveLowest(claims, ifIndex);
+            proveLowest(claims);
         }
         last = newest;
     }
 
     /** Removes the claims that one receipt settles. */
-    private void proveLowest(NavigableMap<Long, Claim> claims, Optional<Long> ifIndex)
+    private void proveLowest(NavigableMap<Long, Claim> claims)
             throws RpcErrorException, IOException, InterruptedException {
         long first = claims.firstKey();
         // The entries of other writers lie in between, and must not multiply the download.
@@ -85,7 +88,7 @@ final class AppendProof {
         } catch (RpcErrorException e) {
             Collection<Claim> deleted =
                     claims.headMap(LogClient.oldestAfter(first, e)).values();
-            proveByTransactions(deleted, ifIndex);
+            proveByTransactions(deleted);
             deleted.clear();
             return;
         }
@@ -104,36 +107,51 @@ final class AppendProof {
     /** In a conflict, the entry that has the id has other data. */
     private boolean matches(LogEntry found, Claim claim) {
         return found.member().equals(member)
-                && found.id().equals(Optional.of(claim.entry().id()))
-                && found.dataHex().equals(claim.entry().data())
-                        == claim.outcome().index().isPresent();
+                && claim.entry().isNamedLike(found)
+                && claim.entry().hasContentOf(found) == claim.outcome().index().isPresent();
     }
 
-    private void proveByTransactions(Collection<Claim> claims, Optional<Long> ifIndex)
+    private void proveByTransactions(Collection<Claim> claims)
             throws RpcErrorException, IOException, InterruptedException {
-        Optional<Execution> known = Optional.empty();
+        Map<TransactionId, Map<LogV3Proto.NewEntry, LogAnswers.Appended>> proven = new HashMap<>();
         for (Claim claim : claims) {
             TransactionId id = claim.outcome().txId();
             if (id.equals(new TransactionId(Hash.ZERO))) {
                 // log.md, Append: once the entry is deleted, a node sends a transaction for its repetition.
                 throw new IOException("the entry was deleted before it could be proven");
             }
-            if (known.filter(earlier -> earlier.result().transaction().equals(id))
-                    .isEmpty()) {
-                known = Optional.of(Execution.ofNode(chain, id));
+            if (!proven.containsKey(id)) {
+                proven.put(id, claimsOf(Execution.ofNode(chain, id)));
             }
-            Execution done = known.orElseThrow();
-            NewEntry entry = claim.entry();
-            byte[] result = done.resultOf(
-                    LogCalls.append(log, entry.data(), Optional.of(entry.id()), ifIndex, conditions.ifRevision()),
-                    chain);
-            LogAnswers.Appended proven =
-                    LogAnswers.Appended.of(log, Execution.ofAppend(result), done.height(), id, true);
+            LogAnswers.Appended sent = proven.getOrDefault(id, Map.of())
+                    .get(claim.entry().content().setId(claim.entry().id()).build());
+            if (sent == null) {
+                throw new UnprovenException("the transaction that the node names is not that of this call");
+            }
             require(
-                    proven.index().equals(claim.outcome().index())
-                            && proven.conflictIndex().equals(claim.outcome().conflictIndex()),
+                    sent.index().equals(claim.outcome().index())
+                            && sent.conflictIndex().equals(claim.outcome().conflictIndex()),
                     "its transaction has another result");
         }
+    }
+
+    /** The entries that a transaction has sent to this log, with their outcomes. */
+    private Map<LogV3Proto.NewEntry, LogAnswers.Appended> claimsOf(Execution done) {
+        Map<LogV3Proto.NewEntry, LogAnswers.Appended> claims = new HashMap<>();
+        if (done.result() instanceof TransactionResult.Ok ok) {
+            for (int at = 0; at < done.operations().size(); at++) {
+                List<LogV3Proto.NewEntry> entries =
+                        AppendTransaction.entriesOf(done.operations().get(at), log);
+                List<LogAnswers.Appended> outcomes = entries.isEmpty()
+                        ? List.of()
+                        : LogAnswers.Appended.allOf(
+                                log, Execution.ofAppend(ok.results().get(at)), done.height(), ok.transaction(), true);
+                for (int position = 0; position < outcomes.size(); position++) {
+                    claims.putIfAbsent(entries.get(position), outcomes.get(position));
+                }
+            }
+        }
+        return claims;
     }
 
     private void require(boolean holds, String otherwise) throws UnprovenException {

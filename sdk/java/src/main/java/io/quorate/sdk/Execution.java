@@ -6,8 +6,8 @@ import io.quorate.chain.module.Result;
 import io.quorate.client.About;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.UnprovenException;
-import io.quorate.modules.log.LogModule;
-import io.quorate.modules.proto.LogProto;
+import io.quorate.modules.log.LogModuleV3;
+import io.quorate.modules.proto.LogV3Proto;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
@@ -68,7 +68,7 @@ record Execution(Height height, List<byte[]> operations, TransactionResult resul
                 null);
     }
 
-    static LogProto.Result ofAppend(byte[] result) {
-        return Result.decode(LogModule.SCHEMA.result(), result);
+    static LogV3Proto.Result ofAppend(byte[] result) {
+        return Result.decode(LogModuleV3.SCHEMA.result(), result);
     }
 }

@@ -1,17 +1,22 @@
 package io.quorate.sdk;
 
 import io.quorate.apps.log.client.AppendConditions;
-import io.quorate.apps.log.client.BatchAppender;
+import io.quorate.apps.log.client.AppendTransaction;
 import io.quorate.apps.log.client.LogAnswers;
+import io.quorate.apps.log.client.LogProducer;
+import io.quorate.apps.log.client.NewEntry;
+import io.quorate.chain.members.Members;
 import io.quorate.chain.module.Operation;
+import io.quorate.client.About;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.log.LogCalls;
 import io.quorate.modules.log.LogFailures;
+import io.quorate.modules.log.LogFailuresV3;
 import io.quorate.modules.log.LogNames;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
@@ -33,6 +38,7 @@ final class KeySigning implements Signing {
     /** Asking a node for the time with each transaction would cost a round trip. */
     private static final Duration EXPIRY_REUSE = Duration.ofMinutes(1);
 
+    private static final Duration VERSION_REUSE = Duration.ofSeconds(1);
     private static final Duration WAIT = Duration.ofSeconds(5);
 
     private final ChainAccess chain;
@@ -42,6 +48,8 @@ final class KeySigning implements Signing {
     /** A log never ceases to exist. */
     private final Set<String> existingLogs = ConcurrentHashMap.newKeySet();
 
+    private volatile boolean hasBatches;
+    private volatile long versionAskedNanos = System.nanoTime() - 2 * VERSION_REUSE.toNanos();
     private volatile Optional<Expiry> expiry = Optional.empty();
 
     private record Expiry(BlockTime time, long sinceNanos) {}
@@ -70,35 +78,67 @@ final class KeySigning implements Signing {
             if (conditions.ifExists() && !LogNames.isShared(log) && !existingLogs.contains(log)) {
                 requireLog(log);
             }
-            Write write = new Write(BatchAppender.fitting(log, entries, 1).stream()
-                    .map(entry -> LogCalls.append(
-                            log, entry.data(), Optional.of(entry.id()), ifIndex, conditions.ifRevision()))
-                    .toList());
-            return chain.retries().repeat(write.effect, () -> appended(log, write.attempt()));
+            AppendTransaction calls = transaction(log, entries, ifIndex, conditions);
+            Write write = new Write(calls.operations());
+            try {
+                return chain.retries().repeat(write.effect, () -> appended(calls, write.attempt()));
+            } catch (QuorateException e) {
+                Optional<LogProducer> sealed = entries.getFirst()
+                        .producer()
+                        .filter(LogProducer::isTemporary)
+                        .filter(_ -> e.code().equals(Optional.of(LogFailuresV3.FENCED.code())));
+                sealed.orElseThrow(() -> e).retire();
+                return appender(log, conditions).appendFirst(entries, ifIndex);
+            }
         };
     }
 
-    private List<LogAnswers.Appended> appended(String log, Execution done) {
+    private AppendTransaction transaction(
+            String log, List<NewEntry> entries, Optional<Long> ifIndex, AppendConditions conditions) {
+        // Asking an older chain with each transaction would cost a round trip.
+        if (!hasBatches
+                && (System.nanoTime() - versionAskedNanos > VERSION_REUSE.toNanos()
+                        || entries.getFirst().producer().isPresent())) {
+            hasBatches = chain.retries().read(() -> chain.logs().get(log)).hasBatches();
+            versionAskedNanos = System.nanoTime();
+        }
+        try {
+            return AppendTransaction.of(log, entries, ifIndex, conditions, hasBatches, signer.publicKey());
+        } catch (IllegalArgumentException e) {
+            throw refusal("OLD_LOG_MODULE", String.valueOf(e.getMessage()));
+        }
+    }
+
+    private List<LogAnswers.Appended> appended(AppendTransaction calls, Execution done)
+            throws RpcErrorException, IOException, InterruptedException {
         if (done.result() instanceof TransactionResult.Failed failed) {
             throw Execution.rejection(failed, chain);
         }
-        TransactionResult.Ok all = (TransactionResult.Ok) done.result();
-        return all.results().stream()
-                .map(result -> LogAnswers.Appended.of(
-                        log, Execution.ofAppend(result), done.height(), all.transaction(), false))
-                .toList();
+        List<LogAnswers.Appended> outcomes = calls.outcomes((TransactionResult.Ok) done.result(), done.height(), false);
+        if (!outcomes.isEmpty()) {
+            return outcomes;
+        }
+        About row =
+                new About.TableEntry(Members.KEYS, signer.publicKey().address().toHex());
+        String member = Members.KEYS
+                .decode(((Receipt.Entry) chain.reader().prove(row).claim())
+                        .value()
+                        .orElseThrow())
+                .getMember();
+        return List.of(chain.logs()
+                .earlier(calls.log(), member, calls.entries().getFirst())
+                .orElseThrow(() -> refusal("SEQUENCE_USED", LogAnswers.SEQUENCE_USED)));
+    }
+
+    private QuorateException refusal(String code, String message) {
+        return new QuorateException(
+                FailureFacts.ofRule(code, message, chain.client().connection().url()), false, null);
     }
 
     /** The chain has no such condition, so a node checks it for the appends that it signs. */
     private void requireLog(String log) {
         if (!chain.retries().read(() -> chain.logs().get(log)).log().exists()) {
-            throw new QuorateException(
-                    FailureFacts.ofRule(
-                            LogFailures.NOT_SHARED.code(),
-                            LogAnswers.noSuchLog(log),
-                            chain.client().connection().url()),
-                    false,
-                    null);
+            throw refusal(LogFailures.NOT_SHARED.code(), LogAnswers.noSuchLog(log));
         }
         existingLogs.add(log);
     }

@@ -2,12 +2,15 @@ package io.quorate.sdk;
 
 import io.quorate.apps.log.client.AboutLog;
 import io.quorate.apps.log.client.AppendConditions;
+import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.LogAnswers.ListedLog;
+import io.quorate.apps.log.client.LogCursor;
 import io.quorate.apps.log.client.LogPosition;
 import io.quorate.apps.log.client.NewEntry;
+import io.quorate.apps.log.client.PageSize;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Identifiers;
-import io.quorate.modules.log.LogCalls;
+import io.quorate.modules.log.BatchCalls;
 import io.quorate.modules.log.LogNames;
 import io.quorate.protocol.types.Bytes;
 import java.time.Duration;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * A sequence of entries with the indexes 1, 2, 3 and so on, which all members see alike. Thread-safe.
@@ -63,7 +67,27 @@ public final class Log {
 
     /** Appends up to 60 KiB under a new id. */
     public CompletableFuture<Appended> append(byte[] data) {
-        return add(producer.newId(), false, data, Optional.empty(), Appended.class);
+        return append(Event.of(data));
+    }
+
+    /** Like {@link #append(byte[])}, for an entry that may have a key and headers. */
+    public CompletableFuture<Appended> append(Event event) {
+        NewEntry entry = event.unnumbered();
+        return add(() -> producer.temporaryOf(name).number(entry), entry);
+    }
+
+    /** Like {@link #append(String, byte[])}, for an entry that may have a key and headers. */
+    public CompletableFuture<Appended> append(String id, Event event) {
+        return add(event.withId(id), Optional.empty(), Appended.class);
+    }
+
+    /**
+     * Opens a named producer of this member, and waits until that is final. It needs version 3 of the module.
+     *
+     * @param producerName 1 to 256 of the characters {@code A-Z a-z 0-9 . _ -}
+     */
+    public NamedProducer producer(String producerName) {
+        return new NamedProducer(this, producer.open(name, producerName));
     }
 
     /** Like {@link #append(byte[])}, for text, which is stored as UTF-8. */
@@ -74,10 +98,10 @@ public final class Log {
     /**
      * Appends an entry unless this member has done so before. Derive the id from the event, and a program that restarts can repeat its appends.
      *
-     * @param id 1 to 64 bytes of UTF-8
+     * @param id 1 to 256 bytes of UTF-8
      */
     public CompletableFuture<Appended> append(String id, byte[] data) {
-        return add(id, true, data, Optional.empty(), Appended.class);
+        return append(id, Event.of(data));
     }
 
     /** Like {@link #append(String, byte[])}, for text, which is stored as UTF-8. */
@@ -87,18 +111,25 @@ public final class Log {
 
     /** Like {@link #append(String, byte[])}, but only if the entry gets this index. Of several writers that ask for one index, one succeeds. */
     public CompletableFuture<AppendOutcome> appendAt(long index, String id, byte[] data) {
-        return add(id, true, data, Optional.of(requireIndex(index)), AppendOutcome.class);
+        return add(Event.of(data).withId(id), Optional.of(requireIndex(index)), AppendOutcome.class);
     }
 
     private static byte[] utf8(String text) {
         return Encoding.utf8(Objects.requireNonNull(text, "text"));
     }
 
-    private <T extends AppendOutcome> CompletableFuture<T> add(
-            String id, boolean isCallersId, byte[] data, Optional<Long> ifIndex, Class<T> type) {
-        NewEntry entry = new NewEntry(Objects.requireNonNull(id, "id"), Bytes.of(Objects.requireNonNull(data, "data")));
+    private <T extends AppendOutcome> CompletableFuture<T> add(NewEntry entry, Optional<Long> ifIndex, Class<T> type) {
         CompletableFuture<T> future = new CompletableFuture<>();
-        producer.add(new PendingAppend<>(name, conditions, entry, isCallersId, ifIndex, type, future));
+        producer.add(new PendingAppend<>(name, conditions, entry, true, ifIndex, type, future), () -> entry);
+        return future;
+    }
+
+    /** @param numbered numbers the entry once it has its place among the others */
+    CompletableFuture<Appended> add(Supplier<NewEntry> numbered, NewEntry entry) {
+        CompletableFuture<Appended> future = new CompletableFuture<>();
+        producer.add(
+                new PendingAppend<>(name, conditions, entry, false, Optional.empty(), Appended.class, future),
+                numbered);
         return future;
     }
 
@@ -124,6 +155,35 @@ public final class Log {
                 .poll(Duration.ZERO, Math.min(limit, AboutLog.MAX_ENTRIES));
     }
 
+    /**
+     * Reads the entries with a key, in their order. Each is proven, but not that the node has left none out. There may be fewer than the limit,
+     * so go on after the last one until the result is empty.
+     *
+     * @param from the lowest index to look at. Deleted entries are passed over
+     */
+    public List<ProvenEntry> readByKey(byte[] key, long from, int limit) {
+        requireIndex(from);
+        if (limit < 1) {
+            throw new IllegalArgumentException("the limit is at least 1, not " + limit);
+        }
+        LogCursor cursor = new LogCursor(
+                        name,
+                        LogPosition.before(from),
+                        true,
+                        new PageSize(
+                                LogAnswers.MAX_PAGE, chain.client().connection().timeout()))
+                .selecting(Optional.of(Bytes.of(key)));
+        LogAnswers.EntryPage page = chain.retries().read(() -> cursor.next(chain.logs(), limit, Duration.ZERO));
+        return page.entries().stream()
+                .map(entry -> new ProvenEntry(entry, page.positionAfter(entry)))
+                .toList();
+    }
+
+    /** Like {@link #readByKey(byte[], long, int)}, for a key that is text. */
+    public List<ProvenEntry> readByKey(String key, long from, int limit) {
+        return readByKey(utf8(key), from, limit);
+    }
+
     private static long requireIndex(long index) {
         if (index < 1) {
             throw new IllegalArgumentException("an index is at least 1, not " + index);
@@ -131,10 +191,10 @@ public final class Log {
         return index;
     }
 
-    /** The index of the entry that a member has appended with an id. The result is empty if it is proven that there is none. */
+    /** The index of the entry that a member has appended with an id. It is proven if the log still has that entry. That there is none is the node's word. */
     public Optional<Long> find(String member, String id) {
         Identifiers.require("the name of a member", member);
-        LogCalls.requireId(id);
+        BatchCalls.requireId(id);
         return chain.retries().read(() -> chain.logs().find(name, member, id));
     }
 

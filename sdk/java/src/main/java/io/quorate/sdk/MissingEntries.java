@@ -10,6 +10,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -126,6 +127,10 @@ final class MissingEntries {
         Optional<Loss> loss = Optional.ofNullable(byId.get(id));
         loss.ifPresent(this::remove);
         return loss;
+    }
+
+    void forget(Predicate<Loss> settled) {
+        losses.values().stream().filter(settled).toList().forEach(this::remove);
     }
 
     /** The losses that a flush must throw. */

@@ -24,7 +24,11 @@ record PendingAppend<T extends AppendOutcome>(
     static final int OVERHEAD_BYTES = 400;
 
     int footprint() {
-        return entry.data().length() + OVERHEAD_BYTES;
+        return entry.length() + OVERHEAD_BYTES;
+    }
+
+    PendingAppend<T> with(NewEntry numbered) {
+        return new PendingAppend<>(log, conditions, numbered, isCallersId, ifIndex, type, future);
     }
 
     /** Whether one call can carry this entry and another. */

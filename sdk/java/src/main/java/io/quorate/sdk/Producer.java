@@ -1,37 +1,46 @@
 package io.quorate.sdk;
 
+import com.google.protobuf.ByteString;
+import io.quorate.api.json.Json;
 import io.quorate.apps.log.client.AppendConditions;
 import io.quorate.apps.log.client.LogAnswers;
+import io.quorate.apps.log.client.LogProducer;
+import io.quorate.apps.log.client.NewEntry;
+import io.quorate.modules.log.BatchCalls;
 import io.quorate.sdk.MissingEntries.Loss;
 import io.quorate.sdk.ProducerBacklog.Queued;
 import io.quorate.sdk.ProducerBacklog.Taken;
 import io.quorate.sdk.QuorateException.Reason;
-import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the appends of a client. Each log has one call under way, which keeps its order, and whatever arrives meanwhile forms the next
- * batch. No timer collects entries, so a lone one leaves at once. Thread-safe: this object guards its fields, the backlogs and the losses.
+ * Sends the appends of a client. Each log has one sender, which keeps its order, and whatever arrives during a call forms the next
+ * batches. No timer collects entries, so a lone one leaves at once. Thread-safe: this object guards its fields, the backlogs and the losses.
  */
 final class Producer {
     static final int MIN_BUFFER_BYTES = 64 << 10;
 
     /** How many logs can have a call under way. The others take turns. */
     private static final int MAX_SENDERS = 64;
+
+    /** For so many logs it remembers a temporary producer. Any other gets a new one. */
+    private static final int MAX_TEMPORARIES = 16_384;
 
     private static final Logger LOG = LoggerFactory.getLogger(Quorate.class);
 
@@ -40,8 +49,9 @@ final class Producer {
     private final int maxPending;
     private final ProducerThreads threads = new ProducerThreads();
     private final Callbacks callbacks = new Callbacks(threads);
-    private final String idPrefix;
-    private final AtomicLong ids = new AtomicLong();
+
+    /** By their logs, with the one that was used last at the end. */
+    private final SequencedMap<String, LogProducer> temporaries = new LinkedHashMap<>();
 
     /** The logs that have pending appends, or a failure to report. */
     private final Map<String, Lane> lanes = new TreeMap<>();
@@ -56,22 +66,45 @@ final class Producer {
         this.signing = signing;
         this.room = new Semaphore(bufferBytes, true);
         this.maxPending = bufferBytes / PendingAppend.OVERHEAD_BYTES;
-        byte[] random = new byte[12];
-        new SecureRandom().nextBytes(random);
-        this.idPrefix = Base64.getUrlEncoder().encodeToString(random) + ".";
     }
 
-    /** An id that no other client chooses. */
-    String newId() {
-        return idPrefix + ids.incrementAndGet();
+    /** The producer for the entries of a log that have no id. */
+    synchronized LogProducer temporaryOf(String log) {
+        LogProducer known = temporaries.get(log);
+        LogProducer current = known == null || known.isWornOut() ? LogProducer.temporary() : known;
+        temporaries.putLast(log, current);
+        if (temporaries.size() > MAX_TEMPORARIES) {
+            temporaries.pollFirstEntry();
+        }
+        return current;
     }
 
-    /** Waits for room in the buffer, and queues an append. */
-    void add(PendingAppend<?> append) {
+    LogProducer open(String log, String name) {
+        ByteString session = LogProducer.newSession();
+        Signing.Executed done = signing.execute(
+                BatchCalls.openProducer(log, name, session),
+                "log.openProducer",
+                Json.object().put("log", log).put("producer", name).put("session", session.toByteArray()));
+        synchronized (this) {
+            // The program goes on after the last number, whichever of its failed appends that includes.
+            Optional.ofNullable(lanes.get(log))
+                    .ifPresent(lane -> lane.missing.forget(
+                            loss -> !loss.isCallersId() && loss.id().matches(Pattern.quote(name) + "-[0-9]+")));
+        }
+        return LogProducer.opened(
+                name, session, Execution.ofAppend(done.result()).getOpened());
+    }
+
+    /**
+     * Waits for room in the buffer, and queues an append.
+     *
+     * @param numbered gives the entry as it is sent. It is asked last, so that a refused append leaves no gap
+     */
+    void add(PendingAppend<?> append, Supplier<NewEntry> numbered) {
         reserve(append.footprint());
         try {
-            queue(append);
-        } catch (QuorateException e) {
+            queue(append, numbered);
+        } catch (QuorateException | IllegalArgumentException e) {
             room.release(append.footprint());
             throw e;
         }
@@ -92,12 +125,12 @@ final class Producer {
         }
     }
 
-    private synchronized void queue(PendingAppend<?> append) {
+    private synchronized void queue(PendingAppend<?> append, Supplier<NewEntry> numbered) {
         if (closed) {
             throw new QuorateException(FailureFacts.of(Reason.CLOSED, "the client is closed"), false, null);
         }
         Lane lane = lanes.computeIfAbsent(append.log(), Lane::new);
-        String id = append.entry().id();
+        String id = append.isCallersId() ? append.entry().id() : "";
         Optional<Loss> overtaken = lane.missing.reportToAppend(id, Thread.currentThread());
         if (overtaken.isPresent()) {
             AppendException earlier = overtaken.get().exception();
@@ -109,7 +142,7 @@ final class Producer {
                     false,
                     earlier);
         }
-        lane.backlog.add(append, Thread.currentThread(), lane.missing.repeat(id));
+        lane.backlog.add(append.with(numbered.get()), Thread.currentThread(), lane.missing.repeat(id));
         if (!lane.isSending) {
             lane.isSending = true;
             ready.add(lane);
@@ -231,8 +264,10 @@ final class Producer {
                     appender = Optional.of(signing.appender(log, first.conditions()));
                     conditions = first.conditions();
                 }
-                List<LogAnswers.Appended> outcomes = appender.orElseThrow()
-                        .appendFirst(batch.stream().map(PendingAppend::entry).toList(), first.ifIndex());
+                List<NewEntry> entries =
+                        batch.stream().map(PendingAppend::entry).toList();
+                List<LogAnswers.Appended> outcomes = appender.orElseThrow().appendFirst(entries, first.ifIndex());
+                LogProducer.confirm(entries, outcomes);
                 inDoubt = Math.max(inDoubt, batch.size()) - outcomes.size();
                 complete(outcomes);
             } catch (QuorateException e) {
@@ -280,6 +315,7 @@ final class Producer {
         private Runnable lose(
                 Queued queued, FailureFacts failure, boolean mayHaveTakenEffect, @Nullable Throwable cause) {
             PendingAppend<?> append = queued.append();
+            append.entry().place().ifPresent(place -> place.producer().retire());
             Loss loss = new Loss(
                     queued.origin(),
                     log,

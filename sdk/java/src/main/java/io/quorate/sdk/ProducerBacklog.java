@@ -1,6 +1,6 @@
 package io.quorate.sdk;
 
-import io.quorate.apps.log.client.LogAnswers;
+import io.quorate.apps.log.client.BatchAppender;
 import io.quorate.sdk.MissingEntries.Loss;
 import io.quorate.sdk.MissingEntries.Origin;
 import java.util.ArrayDeque;
@@ -43,12 +43,13 @@ final class ProducerBacklog {
         return !waiting.isEmpty();
     }
 
-    /** The first appends, as many as one call could carry. They stay in the backlog. */
+    /** The first appends, as many as could be under way. They stay in the backlog. */
     List<PendingAppend<?>> nextBatch() {
         List<PendingAppend<?>> batch = new ArrayList<>();
         for (Queued queued : waiting) {
             PendingAppend<?> append = queued.append();
-            if (batch.size() == LogAnswers.MAX_BATCH || (!batch.isEmpty() && !append.canShareWith(batch.getFirst()))) {
+            if (batch.size() == BatchAppender.MAX_ENTRIES
+                    || (!batch.isEmpty() && !append.canShareWith(batch.getFirst()))) {
                 break;
             }
             batch.add(append);

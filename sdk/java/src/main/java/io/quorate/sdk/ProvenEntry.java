@@ -1,8 +1,11 @@
 package io.quorate.sdk;
 
+import io.quorate.apps.log.client.EntryHeader;
 import io.quorate.apps.log.client.LogEntry;
 import io.quorate.apps.log.client.LogPosition;
+import io.quorate.protocol.types.Bytes;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** An entry of a log, which a receipt has proven. Immutable. */
@@ -33,6 +36,26 @@ public final class ProvenEntry {
     /** The id with which it was appended, if any. */
     public Optional<String> id() {
         return entry.id();
+    }
+
+    /** A copy of its key, if it has one. */
+    public Optional<byte[]> key() {
+        return entry.entryKeyHex().map(Bytes::toBytes);
+    }
+
+    /** Its headers, in their order. */
+    public List<EntryHeader> headers() {
+        return entry.headers().orElse(List.of());
+    }
+
+    /** The producer that has numbered it, if any. */
+    public Optional<String> producer() {
+        return entry.producer();
+    }
+
+    /** The number that its producer has given it. */
+    public Optional<Long> sequence() {
+        return entry.sequence();
     }
 
     /** The member that has appended it. */

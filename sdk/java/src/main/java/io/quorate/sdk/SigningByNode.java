@@ -84,7 +84,7 @@ final class SigningByNode implements Signing {
     public Appender appender(String log, AppendConditions conditions) {
         String writer = member();
         BatchAppender batches = new BatchAppender(chain.client(), log, conditions, Optional.of(writer));
-        AppendProof proof = new AppendProof(chain, log, writer, conditions);
+        AppendProof proof = new AppendProof(chain, log, writer);
         return (entries, ifIndex) -> {
             Effect effect = new Effect();
             return chain.retries().repeat(effect, () -> {
@@ -108,6 +108,6 @@ final class SigningByNode implements Signing {
     private LogAnswers.Appended appendAt(
             String log, NewEntry entry, Optional<Long> ifIndex, AppendConditions conditions)
             throws RpcErrorException, IOException, InterruptedException {
-        return chain.logs().append(log, entry.data(), Optional.of(entry.id()), ifIndex, conditions);
+        return chain.logs().append(log, entry, ifIndex, conditions);
     }
 }

@@ -9,7 +9,7 @@ import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.NewEntry;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.modules.proto.LogProto;
+import io.quorate.modules.proto.LogV3Proto;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.sdk.QuorateException.Reason;
@@ -40,8 +40,8 @@ class ProducerTest {
     private static final FailureFacts OUTAGE = new FailureFacts(
             Reason.UNAVAILABLE, true, "down", List.of(URI.create("http://a/")), Optional.empty(), Optional.empty());
 
-    private static final LogProto.Result CONFLICT =
-            LogProto.Result.newBuilder().setConflict(1).build();
+    private static final LogV3Proto.Result CONFLICT =
+            LogV3Proto.Result.newBuilder().setConflict(1).build();
 
     private record Call(List<String> ids, CompletableFuture<Integer> answer) {}
 

@@ -1,7 +1,6 @@
 package io.quorate.simulator.cluster;
 
 import io.quorate.chain.snapshot.ChainSnapshots;
-import io.quorate.chain.state.TreePages;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.memory.MemoryBlockStore;
@@ -11,7 +10,6 @@ import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.BlockStore.Head;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.Network;
-import io.quorate.protocol.port.SnapshotLayout;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.replica.GenesisBlock;
@@ -40,7 +38,7 @@ import java.util.Optional;
  * long transfers.
  */
 final class SimulatedSync {
-    private static final SnapshotLayout LAYOUT = new ChainSnapshots();
+
     private static final int PART_BYTES = 2_048;
     private static final long MIN_TICK_MICROS = 25_000;
     private static final int RETENTION_TICKS = 4;
@@ -50,6 +48,7 @@ final class SimulatedSync {
     private final SimulatedNode node;
     private final MemoryBlockStore store;
     private final Fault.Pruning settings;
+    private final ChainSnapshots layout;
     private final MemoryStaging staging;
     private final SeededRandom random;
     private final FaultyServer faultyServer;
@@ -71,6 +70,7 @@ final class SimulatedSync {
         this.node = node;
         this.store = node.store();
         this.settings = settings;
+        this.layout = world.snapshots();
         this.staging = new MemoryStaging(node.disk());
         this.random = SeededRandom.of(world.scenario().seed(), "sync " + node.number());
         this.tickMicros = Math.max(
@@ -163,7 +163,7 @@ final class SimulatedSync {
                 tick,
                 PART_BYTES);
         Restoration restoration =
-                new Restoration(() -> GenesisBlock.of(world.genesis(), world.application()), LAYOUT, staging);
+                new Restoration(() -> GenesisBlock.of(world.genesis(), world.application()), layout, staging);
         machines = Optional.of(new Machines(
                 new SnapshotSync(
                         config,
@@ -175,7 +175,7 @@ final class SimulatedSync {
                         limits,
                         peer -> false,
                         key -> world.keys().validator(key) == node.validator()),
-                new SnapshotServer(config, node.history(), LAYOUT, faultyServer, limits),
+                new SnapshotServer(config, node.history(), layout, faultyServer, limits),
                 new SnapshotPolicy(node.history(), world.genesis(), settings.snapshotInterval(), tick),
                 new Retention(node.history(), () -> rules().parameters().blockInterval(), settings.kept(), 1)));
         takeSnapshot();
@@ -191,7 +191,7 @@ final class SimulatedSync {
         machines.ifPresent(running -> running.policy()
                 .take()
                 .ifPresent(head ->
-                        running.server().add(head.block(), new TreePages(store.sortedState(), store.snapshot()), 0)));
+                        running.server().add(head.block(), layout.carried(store.sortedState(), store.snapshot()), 0)));
     }
 
     void stop() {

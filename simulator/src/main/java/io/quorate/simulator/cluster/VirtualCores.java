@@ -176,6 +176,11 @@ final class VirtualCores {
                 spend(WORK_OF_A_WRITE * processors.nanosPerWorkUnit() / 1_000);
                 return checks.checkAdmission(time, transaction);
             }
+
+            @Override
+            public Optional<Application.Link> link(Transaction transaction) {
+                return checks.link(transaction);
+            }
         };
     }
 

@@ -1,6 +1,8 @@
 package io.quorate.simulator.cluster;
 
 import io.quorate.chain.Chain;
+import io.quorate.chain.ModuleSource;
+import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -70,6 +72,7 @@ final class World implements NodeRoles, CheckedCluster {
     private final Optional<CostModel> costs;
     private final ValidatorKeys keys;
     private final Genesis genesis;
+    private final ChainSnapshots snapshots;
     private final Verifier verifier;
     private final SharedGenesis application;
     /** The application without the module that an upgrade adds, if the scenario has one. */
@@ -121,6 +124,8 @@ final class World implements NodeRoles, CheckedCluster {
                 signing.newest().publicKeyLength() > simulated.publicKeyLength() ? signing.newest() : simulated;
         this.keys = new ValidatorKeys(scenario, signing, accounts, modules.specsFor(scenario));
         this.genesis = keys.genesis();
+        this.snapshots =
+                new ChainSnapshots(genesis, ModuleSource.of(modules.builtIn().all()));
         this.verifier = Verifier.of(genesis, scheme, simulated);
         boolean upgrades = scenario.motions().stream().anyMatch(Motion.Upgrade.class::isInstance);
         Chain chain = (upgrades ? modules.withCode(new UpgradeModule()) : modules).chain(genesis, scheme, simulated);
@@ -232,6 +237,10 @@ final class World implements NodeRoles, CheckedCluster {
 
     ValidatorKeys keys() {
         return keys;
+    }
+
+    ChainSnapshots snapshots() {
+        return snapshots;
     }
 
     Genesis genesis() {

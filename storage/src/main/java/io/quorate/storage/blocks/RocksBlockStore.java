@@ -12,6 +12,7 @@ import io.quorate.protocol.port.BlockStore.Location;
 import io.quorate.protocol.port.IndexedTransaction;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -42,6 +43,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Stores the finalized chain and its state in RocksDB. Each commit is one write batch; one sync makes all earlier
@@ -72,6 +74,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
 
     private static final String WRITE_TARGET = "the database";
 
+    private final BasePath base;
     private final Database database;
     private final BackgroundWriter background;
     private final PendingWrite pendingWrite = new PendingWrite();
@@ -93,6 +96,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     /** @param checked the same store as it was read before, whose state need not be recovered again */
     private RocksBlockStore(
             BasePath base, Database database, RocksLimits limits, boolean writable, Optional<RocksBlockStore> checked) {
+        this.base = base;
         this.database = database;
         this.background = database.background();
         this.values = new StoredValues(database);
@@ -159,6 +163,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         Database database = Database.open(base.database(), base.libraryFallback(), limits);
         try {
             checkChain(base, database, chain);
+            if (database.hasSideColumns()) {
+                BasePath.markSideEntries(base.root()); // the database may have come from another base path
+            }
             return new RocksBlockStore(base, database, limits, true, checked);
         } catch (RuntimeException e) {
             database.close();
@@ -372,7 +379,8 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     public void commit(Commit commit) {
         Block block = commit.block();
         EpochStart epoch = nextEpoch(commit);
-        byte[] log = StateLog.encode(commit.changes());
+        byte[] log = StateLog.encode(commit.changes(), (key, value) -> !RecentState.bypassesLog(key, value));
+        pendingWrite.run(WRITE_TARGET, () -> makeRoomFor(commit.changes(), base, database));
         Consumer<Database.Changes> batch = changes -> put(changes, commit, epoch, log);
         // consensus.md, Persist before send: the last block of an epoch is written before the first vote of the next
         // one.
@@ -408,7 +416,30 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
             archive.beginEpoch(changes, next);
         });
         changes.put(Column.RECENT, height, log);
+        commit.changes().forEach((key, value) -> {
+            if (RecentState.bypassesLog(key, value)) {
+                byte[] bytes = key.toBytes();
+                changes.put(Column.ofState(bytes), bytes, value.orElseThrow());
+            }
+        });
         changes.put(Column.META, HEAD, Records.encode(new HeadMark(block.height(), epoch.epoch())));
+    }
+
+    /** Prepares a base path and its database for the first changes that have a side entry. */
+    public static void makeRoomFor(StateChanges changes, BasePath base, Database database) {
+        if (!database.hasSideColumns()) {
+            changes.forEach((key, _) -> {
+                if (key.isSideEntry() && !database.hasSideColumns()) {
+                    BasePath.markSideEntries(base.root());
+                    database.addSideColumns();
+                }
+            });
+        }
+    }
+
+    /** Whether the state has ever had a side entry. Thread-safe. */
+    public boolean hasSideEntries() {
+        return database.hasSideColumns();
     }
 
     /** Writes a batch on the thread that commits, after the one in the background. */
@@ -458,7 +489,10 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
 
     /** The size of the state's tables and of its tree's files, in bytes. Thread-safe. */
     public long stateBytes() {
-        return database.tableBytes(Column.STATE) + database.tableBytes(Column.TRANSACTIONS) + recent.treeBytes();
+        return recent.treeBytes()
+                + Stream.of(Column.STATE, Column.TRANSACTIONS, Column.RECORDS, Column.INDEXES)
+                        .mapToLong(database::tableBytes)
+                        .sum();
     }
 
     /**
@@ -565,6 +599,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     public void checkpoint(Path directory) {
         BasePath.mark(directory);
         recent.copyTo(directory.resolve(BasePath.DATABASE));
+        if (database.hasSideColumns()) {
+            BasePath.markSideEntries(directory);
+        }
     }
 
     /** Waits for running reads and closes the database. */

@@ -2,6 +2,7 @@ package io.quorate.storage.rocks;
 
 import io.quorate.protocol.checkpoint.StateLog;
 import io.quorate.protocol.port.IndexedTransaction;
+import io.quorate.protocol.port.StateKey;
 import java.nio.charset.StandardCharsets;
 
 /** The column families of the database. Numbers in keys are big-endian, so that keys are in numeric order. */
@@ -35,7 +36,11 @@ public enum Column {
     /** All other entries of the state, without the newest. */
     STATE("state"),
     /** Height 8 to what the block changed in the state, if {@code STATE} lacks it: see {@link StateLog}. */
-    RECENT("recent");
+    RECENT("recent"),
+    /** The records of modules. Like the next column, it exists only once the state has had a side entry, so that 0.7.0 can open the database until then. */
+    RECORDS("records"),
+    /** The indexes of modules. */
+    INDEXES("indexes");
 
     private final String label;
 
@@ -45,7 +50,17 @@ public enum Column {
 
     /** The column that holds an entry of the state. */
     public static Column ofState(byte[] key) {
-        return key[0] == IndexedTransaction.PREFIX ? TRANSACTIONS : STATE;
+        return switch (key[0]) {
+            case IndexedTransaction.PREFIX -> TRANSACTIONS;
+            case StateKey.RECORD -> RECORDS;
+            case StateKey.MUTABLE_INDEX, StateKey.IMMUTABLE_INDEX -> INDEXES;
+            default -> STATE;
+        };
+    }
+
+    /** Whether the column holds side entries. */
+    public boolean isSide() {
+        return this == RECORDS || this == INDEXES;
     }
 
     public byte[] label() {

@@ -28,6 +28,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
@@ -104,7 +105,8 @@ public final class Database implements AutoCloseable {
     private final Path directory;
     private final Deque<AutoCloseable> natives;
     private final RocksDB rocks;
-    private final Map<Column, ColumnFamilyHandle> columns;
+    private volatile Map<Column, ColumnFamilyHandle> columns;
+    private final Function<Column, ColumnFamilyOptions> columnOptions;
     private final WriteOptions unsynced;
     private final WriteOptions synced;
     private final ReadOptions latest;
@@ -127,6 +129,7 @@ public final class Database implements AutoCloseable {
             Deque<AutoCloseable> natives,
             RocksDB rocks,
             Map<Column, ColumnFamilyHandle> columns,
+            Function<Column, ColumnFamilyOptions> columnOptions,
             Options tableOptions,
             DamageRegistry damage) {
         this.damage = damage;
@@ -135,6 +138,7 @@ public final class Database implements AutoCloseable {
         this.natives = natives;
         this.rocks = rocks;
         this.columns = columns;
+        this.columnOptions = columnOptions;
         this.unsynced = keep(natives, new WriteOptions());
         this.synced = keep(natives, new WriteOptions().setSync(true));
         this.latest = keep(natives, new ReadOptions());
@@ -152,9 +156,13 @@ public final class Database implements AutoCloseable {
     public static Database open(Path directory, Path libraries, RocksLimits limits) {
         RocksLibrary.load(libraries);
         DamageRegistry damage = new DamageRegistry(directory, true);
-        List<Column> all = List.of(Column.values());
         try {
-            if (BasePath.exists(directory.resolve("CURRENT"))) {
+            boolean exists = BasePath.exists(directory.resolve("CURRENT"));
+            List<Column> stored = exists ? columnsIn(directory) : List.of();
+            List<Column> all = Stream.of(Column.values())
+                    .filter(column -> !column.isSide() || stored.stream().anyMatch(Column::isSide))
+                    .toList();
+            if (exists) {
                 damage.verifyKnown();
                 try {
                     open(directory, limits, Mode.RECOVER, all, damage).close();
@@ -175,14 +183,8 @@ public final class Database implements AutoCloseable {
     /** Opens an existing database without changing it: the write-ahead log is replayed into memory. */
     public static Database openReadOnly(Path directory, Path libraries, RocksLimits limits) {
         RocksLibrary.load(libraries);
-        try (Options options = new Options()) {
-            Set<String> labels = new HashSet<>();
-            RocksDB.listColumnFamilies(options, directory.toString())
-                    .forEach(label -> labels.add(new String(label, StandardCharsets.US_ASCII)));
-            // None are listed if the manifest is damaged. Opening then says why.
-            List<Column> present = Stream.of(Column.values())
-                    .filter(column -> labels.isEmpty() || labels.contains(column.toString()))
-                    .toList();
+        try {
+            List<Column> present = columnsIn(directory);
             DamageRegistry damage = new DamageRegistry(directory, false);
             try {
                 return open(directory, limits, Mode.READ_ONLY, present, damage);
@@ -194,6 +196,18 @@ public final class Database implements AutoCloseable {
             }
         } catch (RocksDBException e) {
             throw explained(directory, "open", e);
+        }
+    }
+
+    private static List<Column> columnsIn(Path directory) throws RocksDBException {
+        try (Options options = new Options()) {
+            Set<String> labels = new HashSet<>();
+            RocksDB.listColumnFamilies(options, directory.toString())
+                    .forEach(label -> labels.add(new String(label, StandardCharsets.US_ASCII)));
+            // None are listed if the manifest is damaged. Opening then says why.
+            return Stream.of(Column.values())
+                    .filter(column -> labels.isEmpty() ? !column.isSide() : labels.contains(column.toString()))
+                    .toList();
         }
     }
 
@@ -252,7 +266,14 @@ public final class Database implements AutoCloseable {
             for (Column column : present) {
                 columns.put(column, handles.get(columns.size()));
             }
-            Database database = new Database(directory, natives, rocks, columns, tableOptions, damage);
+            Database database = new Database(
+                    directory,
+                    natives,
+                    rocks,
+                    columns,
+                    column -> columnOptions(natives, limits, cache, column),
+                    tableOptions,
+                    damage);
             if (mode.isReadOnly()) {
                 database.failure = new StorageException("the database " + directory + " is open read-only");
             }
@@ -324,7 +345,7 @@ public final class Database implements AutoCloseable {
             // Levelled compaction, the default, rewrites a bounded part of a column at a time. It needs a while to put
             // the tables of
             // a large database in order that universal compaction has left, and must not stop the writes meanwhile.
-            case STATE, TRANSACTIONS, IDS ->
+            case STATE, TRANSACTIONS, IDS, RECORDS, INDEXES ->
                 options.setSoftPendingCompactionBytesLimit(0).setHardPendingCompactionBytesLimit(0);
             // Universal compaction also merges these tiny tables, which overlap nothing and are never pruned.
             case EPOCHS ->
@@ -337,6 +358,28 @@ public final class Database implements AutoCloseable {
             case BLOCKS, RESULTS, EVENTS, CERTIFICATES -> options.setLevel0FileNumCompactionTrigger(1);
             default -> options;
         };
+    }
+
+    public boolean hasSideColumns() {
+        return columns.containsKey(Column.INDEXES);
+    }
+
+    /** Creates the {@linkplain Column#isSide side columns} durably, where they are missing. For the thread that writes. */
+    public void addSideColumns() {
+        change(() -> {
+            Map<Column, ColumnFamilyHandle> all = new EnumMap<>(columns);
+            for (Column column : Column.values()) {
+                if (!all.containsKey(column)) {
+                    all.put(
+                            column,
+                            keep(
+                                    natives,
+                                    rocks.createColumnFamily(
+                                            new ColumnFamilyDescriptor(column.label(), columnOptions.apply(column)))));
+                }
+            }
+            columns = all;
+        });
     }
 
     public Optional<byte[]> get(Column column, byte[] key) {
@@ -386,6 +429,9 @@ public final class Database implements AutoCloseable {
 
     /** The last key of a column in a half-open range, if any. */
     public Optional<byte[]> last(Column column, byte[] from, byte[] to) {
+        if (!columns.containsKey(column)) {
+            return Optional.empty();
+        }
         return reading(column, () -> {
             try (RocksIterator iterator = rocks.newIterator(handle(column), latest)) {
                 iterator.seekForPrev(to);
@@ -404,7 +450,7 @@ public final class Database implements AutoCloseable {
     private List<Entry> range(Column column, byte[] from, byte[] to, int bytes, ReadOptions options)
             throws RocksDBException {
         if (!columns.containsKey(column)) {
-            return List.of(); // read-only, and its creation was interrupted
+            return List.of();
         }
         List<Entry> entries = new ArrayList<>();
         long read = 0;
@@ -607,7 +653,7 @@ public final class Database implements AutoCloseable {
 
     /** The space that a compaction takes on the disk until it deletes its input, in bytes. Only one runs at a time. */
     public long compactionBytes() {
-        long largest = Stream.of(Column.STATE, Column.TRANSACTIONS, Column.IDS)
+        long largest = Stream.of(Column.STATE, Column.TRANSACTIONS, Column.IDS, Column.RECORDS, Column.INDEXES)
                 .mapToLong(this::tableBytes)
                 .max()
                 .orElseThrow();
@@ -634,7 +680,9 @@ public final class Database implements AutoCloseable {
 
     /** The size of a column's table files, in bytes. */
     public long tableBytes(Column column) {
-        return whileOpen("read", () -> rocks.getLongProperty(handle(column), "rocksdb.live-sst-files-size"));
+        return columns.containsKey(column)
+                ? whileOpen("read", () -> rocks.getLongProperty(handle(column), "rocksdb.live-sst-files-size"))
+                : 0;
     }
 
     /** The number of single values that were read so far, whether they were found or not. */
@@ -700,6 +748,11 @@ public final class Database implements AutoCloseable {
                 requireOpen();
                 return Database.this.range(column, from, to, bytes, at);
             });
+        }
+
+        /** See {@link Database#damaged(Column, String)}. */
+        public StorageException damaged(Column column, String what) {
+            return Database.this.damaged(column, what);
         }
 
         /** Throws if this view or the database is closed. */

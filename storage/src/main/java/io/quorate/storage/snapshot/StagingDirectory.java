@@ -77,6 +77,9 @@ public record StagingDirectory(BasePath base, ChainId chain, RocksLimits limits)
     /** Replaces the base path's store, which must be closed, by the sealed one. Journal and keys are not touched. */
     public void install() {
         Path sealed = in(base).resolve(BasePath.DATABASE);
+        if (BasePath.hasSideEntries(in(base))) {
+            BasePath.markSideEntries(base.root());
+        }
         try {
             if (moveAway(base.database())) {
                 Files.move(sealed, base.database(), StandardCopyOption.ATOMIC_MOVE);

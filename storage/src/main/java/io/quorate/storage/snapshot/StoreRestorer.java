@@ -108,12 +108,13 @@ public final class StoreRestorer implements StagingStore {
 
     @Override
     public Optional<StateKey> last(byte[] from, byte[] to) {
-        return database.last(Column.STATE, from, to).map(StateKey::of);
+        return database.last(Column.ofState(from), from, to).map(StateKey::of);
     }
 
     @Override
     public void put(StateChanges entries, byte[] progress) {
         builtRoot = Optional.empty();
+        RocksBlockStore.makeRoomFor(entries, base, database);
         try (Database.Changes changes = database.new Changes()) {
             entries.forEach((key, value) -> {
                 if (value.isPresent()) {

@@ -41,6 +41,9 @@ import java.util.stream.Stream;
  * changed entries of each block are in {@link Column#RECENT} until a checkpoint holds them. After a start
  * {@link StateRecovery} replays them.
  *
+ * <p>Entries that are {@linkplain StateKey#isWrittenOnce written once} gain nothing from this, and go to their column together with their
+ * block. Only their deletions wait for a checkpoint, so that no view loses an entry to a later block.
+ *
  * <p>Commits come from one thread. Reads may come from any, and see all changes of a block or none.
  */
 public final class RecentState implements MerkleState, AutoCloseable {
@@ -77,6 +80,9 @@ public final class RecentState implements MerkleState, AutoCloseable {
 
     /** The view that {@link #read} has opened since the last commit or checkpoint. */
     private Optional<SharedView> shared = Optional.empty();
+
+    /** The changes of the newest block. Those that {@link #bypassesLog bypass the log} may not be in the database yet. */
+    private volatile StateChanges newestChanges = StateChanges.NONE;
 
     private long height;
     private Hash root;
@@ -176,11 +182,24 @@ public final class RecentState implements MerkleState, AutoCloseable {
         }
     }
 
+    /** Whether the caller of {@link #commit} must write a change to its column, and not to the log. */
+    public static boolean bypassesLog(StateKey key, Optional<byte[]> value) {
+        return key.isWrittenOnce() && value.isPresent();
+    }
+
     @Override
     public Optional<byte[]> get(StateKey key) {
         byte[] bytes = key.toBytes();
         List<StateLayer> seen = layers;
-        return unwritten(seen, bytes).orElseGet(() -> stored(seen, bytes));
+        return unwritten(seen, bytes)
+                .orElseGet(() -> key.isWrittenOnce()
+                        ? newestChanges.of(key).orElseGet(() -> database.get(Column.ofState(bytes), bytes))
+                        : stored(seen, bytes));
+    }
+
+    @Override
+    public StorageException damaged(String what) {
+        return database.damaged(Column.RECORDS, what);
     }
 
     @Override
@@ -306,6 +325,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
             height = block.number();
             root = stateRoot;
             log += logged;
+            newestChanges = changes;
             long read = Optional.ofNullable(viewed.lowerKey(height)).orElse(-1L);
             StateLayer newest = layers.getFirst();
             newest.putAll(changes, height, read);
@@ -385,7 +405,8 @@ public final class RecentState implements MerkleState, AutoCloseable {
             steps.step();
         }
         if (!reader.equals(NO_READER)) {
-            reader.accept(new StateView(database.view(), new RetainedState(disk, List.of(), last.number()), () -> {}));
+            reader.accept(new StateView(
+                    database.view(), new RetainedState(disk, List.of(), last.number()), StateChanges.NONE, () -> {}));
         }
         synchronized (this) {
             layers = List.copyOf(layers.subList(0, layers.size() - 1));
@@ -415,7 +436,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
     /** The state after the newest block, which later commits do not change. It holds memory until it is closed. */
     public synchronized StateView view() {
         long at = height;
-        StateView view = new StateView(database.view(), retain(), () -> closed(at));
+        StateView view = new StateView(database.view(), retain(), newestChanges, () -> closed(at));
         viewed.merge(at, 1, Integer::sum);
         return view;
     }

@@ -3,6 +3,7 @@ package io.quorate.storage.state;
 import io.quorate.protocol.port.IndexedTransaction;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Transaction;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -31,7 +32,15 @@ final class SharedView implements ReadableState {
     }
 
     @Override
+    public StorageException damaged(String what) {
+        return view.damaged(what);
+    }
+
+    @Override
     public Optional<byte[]> get(StateKey key) {
+        if (key.isWrittenOnce()) {
+            return view.get(key); // no commit would correct a cached absence
+        }
         byte[] bytes = key.toBytes();
         return view.unwritten(bytes).orElseGet(() -> {
             Optional<byte[]> stored = view.stored(bytes);

@@ -136,9 +136,13 @@ final class StateLayer {
         }
     }
 
-    /** Calls {@link #put} for all changes of a block, which other threads then see at once. */
+    /** Calls {@link #put} for the logged changes of a block, which other threads then see at once. */
     synchronized void putAll(StateChanges changes, long block, long viewed) {
-        changes.forEach((key, value) -> put(key.toBytes(), value, block, viewed));
+        changes.forEach((key, value) -> {
+            if (!RecentState.bypassesLog(key, value)) {
+                put(key.toBytes(), value, block, viewed);
+            }
+        });
     }
 
     /** Makes the layer immutable; later changes go to the next layer. */

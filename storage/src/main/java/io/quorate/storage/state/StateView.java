@@ -1,8 +1,11 @@
 package io.quorate.storage.state;
 
+import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.port.StateRange;
 import io.quorate.protocol.port.StateSnapshot;
+import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.tree.TreeNode;
 import io.quorate.protocol.types.Height;
 import io.quorate.storage.rocks.Column;
@@ -20,6 +23,7 @@ import java.util.function.Function;
 public final class StateView implements StateSnapshot {
     private final Database.View view;
     private final RetainedState recent;
+    private final StateChanges newest;
     private final Runnable onClose;
     private boolean closed;
     private boolean hasReadRange;
@@ -27,7 +31,9 @@ public final class StateView implements StateSnapshot {
     /** The recent keys in order, computed at the second range read. */
     private Optional<NavigableSet<StateKey>> sorted = Optional.empty();
 
-    StateView(Database.View view, RetainedState recent, Runnable onClose) {
+    /** @param newest the changes of the last block, whose write may not have ended when {@code view} was opened */
+    StateView(Database.View view, RetainedState recent, StateChanges newest, Runnable onClose) {
+        this.newest = newest;
         this.view = view;
         this.recent = recent;
         this.onClose = onClose;
@@ -41,7 +47,14 @@ public final class StateView implements StateSnapshot {
     @Override
     public Optional<byte[]> get(StateKey key) {
         byte[] bytes = key.toBytes();
-        return unwritten(bytes).orElseGet(() -> stored(bytes));
+        return unwritten(bytes)
+                .or(() -> key.isWrittenOnce() ? newest.of(key) : Optional.empty())
+                .orElseGet(() -> stored(bytes));
+    }
+
+    @Override
+    public StorageException damaged(String what) {
+        return view.damaged(Column.RECORDS, what);
     }
 
     /** The value of a key in the layers; empty if it is in none. */
@@ -61,9 +74,12 @@ public final class StateView implements StateSnapshot {
         return recent.readTreeOrFail(reader);
     }
 
-    /** The range must not include the transaction index. */
+    /** The range must lie in one column, and include neither the transaction index nor a module's index that can change. */
     @Override
     public List<StateEntry> entries(byte[] from, byte[] to, int bytes) {
+        if (StateKey.of(from).isWrittenOnce()) {
+            return writtenOnce(new StateRange(from, to), bytes);
+        }
         NavigableSet<StateKey> left = changed(StateKey.of(from), StateKey.of(to));
         if (left.isEmpty()) {
             return entries(view.range(Column.STATE, from, to, bytes));
@@ -96,6 +112,19 @@ public final class StateView implements StateSnapshot {
             left = left.tailSet(merged.lastKey(), false);
             next = merged.lastKey().successor();
         }
+    }
+
+    /** It does not look for deletions in the layers, which would take time for all their keys. */
+    private List<StateEntry> writtenOnce(StateRange range, int bytes) {
+        TreeMap<StateKey, Optional<byte[]>> merged = new TreeMap<>();
+        entries(view.range(Column.ofState(range.from()), range.from(), range.to(), bytes))
+                .forEach(entry -> merged.put(entry.key(), Optional.of(entry.value())));
+        newest.forEach((key, value) -> {
+            if (RecentState.bypassesLog(key, value) && range.contains(key)) {
+                merged.put(key, value);
+            }
+        });
+        return firstOf(merged, bytes);
     }
 
     /** A client reads one range, and needs only its keys sorted. An export reads many, and sorts all keys once. */

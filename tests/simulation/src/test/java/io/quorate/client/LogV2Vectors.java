@@ -154,7 +154,7 @@ final class LogV2Vectors {
         return chain.ledger.receipt(state -> new ReceiptEntries().claim(table, key, state));
     }
 
-    private static byte[] file(Receipt... receipts) {
+    static byte[] file(Receipt... receipts) {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         file.writeBytes(LINE.getBytes(UTF_8));
         for (Receipt receipt : receipts) {

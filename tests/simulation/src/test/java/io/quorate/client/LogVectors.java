@@ -264,15 +264,17 @@ final class LogVectors {
                 wire -> wire.getEntriesBuilder().clearPredecessors().addAllPredecessors(predecessors));
     }
 
-    private static Receipt edited(Receipt receipt, Consumer<Wire.EntriesClaim.Builder> edit) {
+    static Receipt edited(Receipt receipt, Consumer<Wire.EntriesClaim.Builder> edit) {
         return StoredForms.receipt(VectorChain.edited(receipt, wire -> edit.accept(wire.getEntriesBuilder())));
     }
 
     private static List<ByteString> rows(Receipt receipt) {
         Receipt.Entries claim = (Receipt.Entries) receipt.claim();
-        return Stream.concat(
+        return Stream.of(
                         claim.predecessors().stream(),
-                        claim.entries().stream().skip(1).flatMap(last -> last.value().stream()))
+                        claim.entries().stream().skip(1).flatMap(last -> last.value().stream()),
+                        claim.runs().stream().flatMap(run -> run.values().stream()))
+                .flatMap(values -> values)
                 .map(ByteString::copyFrom)
                 .toList();
     }

@@ -25,6 +25,7 @@ class VectorGeneratorTest {
         new ForgedApprovalVectors(out).generate();
         new LogVectors(out).generate();
         new LogV2Vectors(out).generate();
+        new LogV3Vectors(out).generate();
 
         Path written = Path.of("target/vectors");
         for (String name : out.write(written)) {

@@ -23,7 +23,7 @@ import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.decisions.execution.QuorumCalls;
-import io.quorate.modules.log.LogTables;
+import io.quorate.modules.log.LogEntries;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.modules.values.KvCalls;
@@ -136,7 +136,8 @@ public final class ReceiptsTarget implements FuzzTarget {
         TableReader tables = new TableReader(logs.chain.ledger.store.state());
         found.ifPresent(range -> range.entries()
                 .forEach(entry -> require(
-                        LogTables.entry(tables, range.log(), entry.index())
+                        new LogEntries(tables, range.log())
+                                .get(entry.index())
                                 .map(LogEntry::of)
                                 .equals(Optional.of(entry)),
                         "a proven entry is in the log")));

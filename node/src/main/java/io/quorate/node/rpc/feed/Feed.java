@@ -1,7 +1,6 @@
 package io.quorate.node.rpc.feed;
 
 import io.quorate.chain.ModuleSchemas;
-import io.quorate.chain.store.TableReader;
 import io.quorate.network.http.SocketPeer;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcException;
@@ -294,7 +293,7 @@ public final class Feed implements AutoCloseable {
         long index = rows.first() + subscription.sent();
         Optional<RowTopic.Row> row;
         try {
-            row = rows.read(new TableReader(node.blocks().state()), index);
+            row = rows.read(node.blocks(), index);
         } catch (RpcException deleted) {
             subscriber.peer().close(POLICY_VIOLATION, deleted.error().message());
             return false;

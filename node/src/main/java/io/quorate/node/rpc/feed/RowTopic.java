@@ -2,10 +2,10 @@ package io.quorate.node.rpc.feed;
 
 import io.quorate.api.json.JsonForm;
 import io.quorate.api.json.Parameter;
-import io.quorate.chain.module.StateReader;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcException;
+import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.Height;
 import java.util.List;
 import java.util.Optional;
@@ -31,11 +31,11 @@ public record RowTopic<P extends Record>(String module, Class<P> type, Selector<
         long first();
 
         /**
-         * Reads a row; empty if it has not been written yet.
+         * Reads a row from the newest state; empty if it has not been written yet. Only one thread calls it.
          *
          * @throws RpcException if it was deleted. The message closes the connection, and has at most 120 bytes
          */
-        Optional<Row> read(StateReader state, long index) throws RpcException;
+        Optional<Row> read(BlockStore blocks, long index) throws RpcException;
     }
 
     /** A row as subscribers get it, and the block that wrote it. */

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.feed;
 
+import io.quorate.api.json.JsonStyle;
 import io.quorate.network.http.SocketPeer;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.access.Rights;
@@ -42,8 +43,8 @@ public final class Subscriber {
      *
      * @param share memory budget of the response
      */
-    public Message message(Lease share, boolean lean) {
-        return new Message(share, lean);
+    public Message message(Lease share, JsonStyle style) {
+        return new Message(share, style);
     }
 
     /**
@@ -52,16 +53,16 @@ public final class Subscriber {
      */
     public final class Message implements Caller {
         private final Lease share;
-        private final boolean lean;
+        private final JsonStyle style;
 
-        private Message(Lease share, boolean lean) {
+        private Message(Lease share, JsonStyle style) {
             this.share = share;
-            this.lean = lean;
+            this.style = style;
         }
 
         @Override
-        public boolean lean() {
-            return lean;
+        public JsonStyle style() {
+            return style;
         }
 
         @Override

@@ -15,9 +15,15 @@ import java.util.Optional;
  * @param type a record of optional parameters, each with a {@code Doc}. A caller asks for this kind by the first
  * @param leading whether these parameters come before the platform's. That shifts their positions for all callers, so
  *     it is only for a kind that has always been there
+ * @param late how many of the last parameters come after all of the platform's, because they were added later
  * @param description a sentence for the method's documentation
  */
-public record ClaimKind<P extends Record>(Class<P> type, boolean leading, String description, Prover<P> prover) {
+public record ClaimKind<P extends Record>(
+        Class<P> type, boolean leading, int late, String description, Prover<P> prover) {
+    public ClaimKind(Class<P> type, boolean leading, String description, Prover<P> prover) {
+        this(type, leading, 0, description, prover);
+    }
+
     /** Builds the claims of one kind. Thread-safe. */
     @FunctionalInterface
     public interface Prover<P> {

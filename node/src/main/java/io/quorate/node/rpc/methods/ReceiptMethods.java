@@ -86,11 +86,15 @@ final class ReceiptMethods {
         }
         List<Parameter> parameters = new ArrayList<>(method.parameters());
         StringBuilder text = new StringBuilder(method.description());
+        List<Parameter> late = new ArrayList<>();
         for (ClaimKind<?> kind : kinds) {
-            // "content" stays last, because callers may pass the applications' parameters by position.
-            parameters.addAll(kind.leading() ? 0 : parameters.size() - 1, kind.parameters());
+            // Callers may pass the applications' parameters, and "content" after them, by position.
+            List<Parameter> own = kind.parameters();
+            parameters.addAll(kind.leading() ? 0 : parameters.size() - 1, own.subList(0, own.size() - kind.late()));
+            late.addAll(own.subList(own.size() - kind.late(), own.size()));
             text.append(' ').append(kind.description());
         }
+        parameters.addAll(late);
         return method.describedAs(text + " Specify exactly one of " + selectors("") + ".", parameters, method.result());
     }
 

@@ -144,7 +144,8 @@ public final class SignedCalls {
      * fails, and once half of the caller's timeout has passed.
      *
      * @param signer the key that {@link CallerSigners} chose
-     * @param mayGoOn whether a further transaction may follow one with this result
+     * @param shares whether a transaction may have several of them
+     * @param mayGoOn whether a further transaction may follow all these results
      * @param result gets the outcomes of the first operations, at least one. The next ones may still take effect, if their transaction
      *     has timed out
      */
@@ -152,20 +153,59 @@ public final class SignedCalls {
             Caller caller,
             Signer signer,
             List<Operation> operations,
-            Predicate<Executed> mayGoOn,
+            boolean shares,
+            Predicate<List<Executed>> mayGoOn,
             Function<List<Executed>, T> result) {
         return new TransactionSeries(
                         signing(caller, signer),
                         (sent, index) -> outcome(caller, sent, index),
                         step -> submitter.onWorker(caller.from(), step),
+                        shares,
                         mayGoOn,
                         nanos,
                         timeout(caller))
                 .send(operations)
-                .thenApply(all -> answer(
-                        all.getLast(),
-                        last -> result.apply(
-                                all.stream().map(Executed.class::cast).toList())));
+                .thenApply(all -> answerAll(all, result));
+    }
+
+    /**
+     * Like {@link #sendInOrder}, for the operations of one series (ledger.md, Series). The chain keeps their order, so each gets a transaction
+     * at once. The call does not wait for those after a failure, which may still take effect.
+     */
+    public <T> CompletableFuture<RpcAnswer<T>> sendAtOnce(
+            Caller caller,
+            Signer signer,
+            List<Operation> operations,
+            Predicate<List<Executed>> mayGoOn,
+            Function<List<Executed>, T> result) {
+        TransactionBatch batch = new TransactionBatch();
+        List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
+        for (Operation operation : operations) {
+            Submitted sent = add(scopeOfWrites(caller), signer, List.of(operation.encode()), batch, timeout(caller));
+            outcomes.add(outcome(caller, sent.whenEnded().thenApply(done -> new Place(done, 0))));
+        }
+        submitter.submit(batch);
+        return firstOf(outcomes, new ArrayList<>(), mayGoOn).thenApply(all -> answerAll(all, result));
+    }
+
+    private static CompletableFuture<List<Outcome>> firstOf(
+            List<CompletableFuture<Outcome>> outcomes, List<Executed> done, Predicate<List<Executed>> mayGoOn) {
+        return outcomes.get(done.size()).thenCompose(next -> {
+            if (!(next instanceof Executed executed)) {
+                return CompletableFuture.completedFuture(done.isEmpty() ? List.of(next) : List.copyOf(done));
+            }
+            done.add(executed);
+            return done.size() < outcomes.size() && mayGoOn.test(done)
+                    ? firstOf(outcomes, done, mayGoOn)
+                    : CompletableFuture.completedFuture(List.copyOf(done));
+        });
+    }
+
+    /** @param all one failure, or else outcomes that are all executed */
+    private static <T> RpcAnswer<T> answerAll(List<Outcome> all, Function<List<Executed>, T> result) {
+        return answer(
+                all.getLast(),
+                last -> result.apply(all.stream().map(Executed.class::cast).toList()));
     }
 
     static ResourceScope scopeOfWrites(Caller caller) {

@@ -21,7 +21,8 @@ final class TransactionSeries {
     private final GroupCommit.Signing signing;
     private final OutcomeOf outcomeOf;
     private final Turns turns;
-    private final Predicate<Executed> mayGoOn;
+    private final boolean shares;
+    private final Predicate<List<Executed>> mayGoOn;
     private final LongSupplier nanos;
     private final Duration timeout;
     private final long began;
@@ -38,17 +39,22 @@ final class TransactionSeries {
         CompletableFuture<List<Outcome>> take(Function<Boolean, CompletableFuture<List<Outcome>>> step);
     }
 
-    /** @param mayGoOn whether a further transaction may follow this result */
+    /**
+     * @param shares whether a transaction may have several of the operations
+     * @param mayGoOn whether a further transaction may follow all these results
+     */
     TransactionSeries(
             GroupCommit.Signing signing,
             OutcomeOf outcomeOf,
             Turns turns,
-            Predicate<Executed> mayGoOn,
+            boolean shares,
+            Predicate<List<Executed>> mayGoOn,
             LongSupplier nanos,
             Duration timeout) {
         this.signing = signing;
         this.outcomeOf = outcomeOf;
         this.turns = turns;
+        this.shares = shares;
         this.mayGoOn = mayGoOn;
         this.nanos = nanos;
         this.timeout = timeout;
@@ -61,7 +67,7 @@ final class TransactionSeries {
     }
 
     private CompletableFuture<List<Outcome>> sendNext(List<byte[]> remaining, Duration left) {
-        List<byte[]> next = GroupCommit.fitting(remaining);
+        List<byte[]> next = shares ? GroupCommit.fitting(remaining) : remaining.subList(0, 1);
         return sendUpToFailure(next, left).thenCompose(sent -> {
             Outcome first = outcomeOf.at(sent, 0);
             if (!(first instanceof Executed)) {
@@ -74,7 +80,7 @@ final class TransactionSeries {
             outcomes.addAll(done);
             if (done.size() < next.size()
                     || next.size() == remaining.size()
-                    || !done.stream().allMatch(mayGoOn)) {
+                    || !mayGoOn.test(outcomes.stream().map(Executed.class::cast).toList())) {
                 return CompletableFuture.completedFuture(outcomes);
             }
             return turns.take(granted -> goOn(granted, remaining.subList(next.size(), remaining.size())));

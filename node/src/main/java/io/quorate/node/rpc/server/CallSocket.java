@@ -1,6 +1,7 @@
 package io.quorate.node.rpc.server;
 
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
+import io.quorate.api.json.JsonStyle;
 import io.quorate.network.http.SocketLimits;
 import io.quorate.network.http.SocketPeer;
 import io.quorate.network.http.SocketService;
@@ -30,7 +31,7 @@ record CallSocket(
         ResourceScope from,
         Rights rights,
         Optional<RpcError> refusal,
-        boolean lean,
+        JsonStyle style,
         Supplier<Optional<Tokens.Invalid>> tokenProblem,
         SocketLimits limits,
         Drain drain)
@@ -58,7 +59,7 @@ record CallSocket(
         return new Listener() {
             @Override
             public void received(byte[] message) {
-                Subscriber.Message caller = subscriber.message(shares.apply(from), lean);
+                Subscriber.Message caller = subscriber.message(shares.apply(from), style);
                 int length = message.length;
                 drain.callBegan();
                 calls.admit(

@@ -258,7 +258,7 @@ public final class RpcServer implements AutoCloseable {
                             AccessPolicy.scope(head, caller.rights()),
                             caller.rights(),
                             CallerChain.refusal(head, genesis),
-                            CallerForm.isLean(head),
+                            CallerForm.style(head),
                             () -> caller.token().flatMap(access::whyInvalid),
                             config.http().sockets(),
                             drain));
@@ -333,7 +333,7 @@ public final class RpcServer implements AutoCloseable {
         private CompletableFuture<HttpAnswer> calls(HttpHead head, byte[] body, Rights rights) {
             ResourceScope from = AccessPolicy.scope(head, rights);
             Lease share = responseMemory(from);
-            Caller caller = new Caller.Http(from, rights, share, CallerTimeout.of(head, from), CallerForm.isLean(head));
+            Caller caller = new Caller.Http(from, rights, share, CallerTimeout.of(head, from), CallerForm.style(head));
             CompletableFuture<Optional<byte[]>> answer = new CompletableFuture<>();
             drain.callBegan();
             workers.admit(

@@ -2,6 +2,7 @@ package io.quorate.node.rpc.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.json.JsonStyle;
 import io.quorate.network.http.SocketPeer;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.FakeNode;
@@ -76,7 +77,7 @@ class SubscriberTest {
     }
 
     private Subscriber.Message message() {
-        return subscriber.message(new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0), false);
+        return subscriber.message(new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0), JsonStyle.FULL);
     }
 
     private Subscription subscribe(Subscriber.Message message) {

@@ -3,7 +3,6 @@ package io.quorate.node.snapshot;
 import static io.quorate.system.fuzz.Oracles.canonical;
 import static io.quorate.system.fuzz.Oracles.require;
 
-import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.codec.SnapshotContent.Part;
 import io.quorate.protocol.codec.SnapshotContent.Reply;
@@ -88,8 +87,7 @@ public final class SnapshotTarget implements FuzzTarget {
     }
 
     private boolean passesAudit(ReadableState staged, Part part) {
-        var audit =
-                new ChainSnapshots().audit(staged, sample.offer().header().stateRoot(), part.entries(), leaf -> false);
+        var audit = sample.layout().audit(staged, sample.offer().header().stateRoot(), part.entries(), leaf -> false);
         if (!(audit instanceof SnapshotLayout.Audit.Valid valid)) {
             return false;
         }

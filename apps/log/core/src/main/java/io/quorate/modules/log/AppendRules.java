@@ -57,7 +57,7 @@ final class AppendRules {
                 .setData(append.getData())
                 .build();
         charge(context, log, entry, row.isEmpty() && shared.isEmpty());
-        write(context, log, shared.isPresent() ? WindowRules.admit(context, shared.get(), head) : head, entry);
+        write(context, log, shared.isPresent() ? WindowRules.admit(context, shared.get(), head, index) : head, entry);
         return Result.newBuilder().setAppended(index).build();
     }
 

@@ -6,7 +6,6 @@ import io.quorate.chain.module.Table;
 import io.quorate.chain.module.WriteContext;
 import io.quorate.modules.proto.LogProto.Entry;
 import io.quorate.modules.proto.LogProto.SharedLog;
-import io.quorate.modules.proto.LogV2Proto;
 import io.quorate.modules.proto.LogV2Proto.Due;
 import io.quorate.modules.proto.LogV2Proto.Terms;
 import io.quorate.modules.proto.LogV2Proto.Turn;
@@ -51,9 +50,7 @@ final class Expiry {
         if (terms.getDue() > 0) {
             store.delete(LogTables.EXPIRY, key(log, terms.getDue()));
         }
-        Optional<Entry> oldest = terms.getExpire()
-                ? LogTables.entry(store, log, LogTables.head(store, log).getOldest())
-                : Optional.empty();
+        Optional<Entry> oldest = terms.getExpire() ? oldest(store, log) : Optional.empty();
         long due = oldest.map(entry -> LogTerms.deadline(terms, entry)).orElse(0L);
         if (due > 0) {
             store.put(
@@ -62,6 +59,11 @@ final class Expiry {
                     Due.newBuilder().setLog(log).setTime(due).build());
         }
         store.put(LogTables.TERMS, log, terms.toBuilder().setDue(due).build());
+    }
+
+    private static Optional<Entry> oldest(Store store, String log) {
+        LogEntries entries = new LogEntries(store, log);
+        return entries.seek(entries.head().getOldest());
     }
 
     private static String key(String log, long due) {
@@ -73,11 +75,11 @@ final class Expiry {
     }
 
     private void findSharedLogs() {
-        LogV2Proto.Settings settings = context.settings(LogV2Proto.Settings.class);
-        if (settings.getExpiringCount() > 0) {
-            context.chargeWork((long) WORK_PER_NAME * settings.getSharedCount());
-            settings.getSharedList().forEach(log -> shared.put(log.getName(), log));
-            shared.keySet().retainAll(new TreeSet<>(settings.getExpiringList()));
+        LogSettings settings = LogSettings.of(context);
+        if (!settings.expiring().isEmpty()) {
+            context.chargeWork((long) WORK_PER_NAME * settings.shared().size());
+            settings.shared().forEach(log -> shared.put(log.getName(), log));
+            shared.keySet().retainAll(new TreeSet<>(settings.expiring()));
         }
     }
 

@@ -1,11 +1,11 @@
 package io.quorate.modules.log;
 
+import com.google.protobuf.Message;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.Names;
 import io.quorate.modules.proto.LogProto.AttestationSettings;
 import io.quorate.modules.proto.LogProto.SharedLog;
-import io.quorate.modules.proto.LogV2Proto;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,21 +31,24 @@ public final class LogAccess {
      *
      * @throws IllegalArgumentException if they are invalid
      */
-    public static void check(LogV2Proto.Settings settings) {
-        check(LogSettings.of(settings));
+    public static void check(Message ofAnyVersion) {
+        LogSettings settings = LogSettings.of(ofAnyVersion);
+        checkShared(settings);
         Set<String> candidates = new TreeSet<>();
-        settings.getSharedList().stream()
+        settings.shared().stream()
                 .filter(shared -> shared.getRetentionMillis() > 0)
                 .forEach(shared -> candidates.add(shared.getName()));
-        for (String log : settings.getExpiringList()) {
+        for (String log : settings.expiring()) {
             require(
                     candidates.remove(LogNames.require(log)),
                     log + " can expire only if it is a shared log with a retention time, and is named once");
         }
     }
 
-    static void check(LogSettings settings) {
-        require(settings.maxBytes() >= 0 && settings.maxLogs() >= 0, "a quota must not be negative");
+    private static void checkShared(LogSettings settings) {
+        require(
+                settings.maxBytes() >= 0 && settings.maxLogs() >= 0 && settings.maxProducers() >= 0,
+                "a quota must not be negative");
         Set<String> names = new TreeSet<>();
         for (SharedLog shared : settings.shared()) {
             require(LogNames.isShared(shared.getName()), "the name of a shared log begins with @");

@@ -20,14 +20,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Builds and checks the calls of the module "log". Unless a method says otherwise, both versions accept its call. Each method throws {@link IllegalArgumentException} if the call is
+ * Builds and checks the calls of the module "log". Unless a method says otherwise, all versions accept its call. Each method throws {@link IllegalArgumentException} if the call is
  * malformed.
  */
 public final class LogCalls {
     /** Maximum length of an entry's data, in bytes. */
     public static final int MAX_DATA_BYTES = 60 * 1024;
 
-    /** Maximum length of an entry's id, in bytes of UTF-8. */
+    /** Maximum length of an entry's id before version 3, in bytes of UTF-8. */
     public static final int MAX_ID_BYTES = 64;
 
     /** The longest retention time of an own log. */
@@ -107,11 +107,15 @@ public final class LogCalls {
         return operation((prepaid ? call.setAttest(attest) : call.setAttestAgain(attest)).build());
     }
 
-    /** Returns a well-formed id. An empty one is refused, because it would not prevent a duplicate. */
+    /** Returns an id that all versions accept. An empty one is refused, because it would not prevent a duplicate. */
     public static String requireId(String id) {
+        return requireId(id, MAX_ID_BYTES);
+    }
+
+    static String requireId(String id, int maxBytes) {
         int length = Encoding.utf8(id).length;
-        if (length == 0 || length > MAX_ID_BYTES) {
-            throw new IllegalArgumentException("an id has 1 to " + MAX_ID_BYTES + " bytes, not " + length);
+        if (length == 0 || length > maxBytes) {
+            throw new IllegalArgumentException("an id has 1 to " + maxBytes + " bytes, not " + length);
         }
         return id;
     }
@@ -153,20 +157,26 @@ public final class LogCalls {
 
     private static void check(LogV2Proto.Append append) {
         check(withoutRevision(append));
-        if (append.hasIfRevision() && LogNames.isShared(append.getLog())) {
-            throw new IllegalArgumentException("only a log that is named MEMBER/NAME has a revision");
-        }
-        if (append.hasIfRevision() && append.getIfRevision() < 1) {
-            throw new IllegalArgumentException("a revision is at least 1, not " + append.getIfRevision());
+        if (append.hasIfRevision()) {
+            checkRevision(append.getLog(), append.getIfRevision());
         }
     }
 
-    private static void check(Trim trim) {
+    static void checkRevision(String log, long revision) {
+        if (LogNames.isShared(log)) {
+            throw new IllegalArgumentException("only a log that is named MEMBER/NAME has a revision");
+        }
+        if (revision < 1) {
+            throw new IllegalArgumentException("a revision is at least 1, not " + revision);
+        }
+    }
+
+    static void check(Trim trim) {
         LogNames.require(trim.getLog());
         checkIndex(trim.getBefore());
     }
 
-    private static void check(Share share) {
+    static void check(Share share) {
         if (LogNames.isShared(LogNames.require(share.getLog()))) {
             throw new IllegalArgumentException("only a proposal can change a log that is named @NAME");
         }
@@ -203,7 +213,7 @@ public final class LogCalls {
         }
     }
 
-    private static void check(Attest attest) {
+    static void check(Attest attest) {
         if (!LogNames.isShared(LogNames.require(attest.getLog()))) {
             throw new IllegalArgumentException("only a shared log can be attested");
         }

@@ -45,7 +45,7 @@ public final class LogModule implements ChainModule<Settings, Call, Result, Quer
 
     @Override
     public void initialize(Store store, Settings settings) {
-        LogAccess.check(LogSettings.of(settings));
+        LogAccess.check(settings);
     }
 
     @Override
@@ -93,6 +93,6 @@ public final class LogModule implements ChainModule<Settings, Call, Result, Quer
             throw new IllegalArgumentException(
                     "the log has no entry " + index + ": omit the index to see which it has");
         }
-        return LogTables.entry(context, log, index).orElseThrow();
+        return new LogEntries(context, log, head).seek(index).orElseThrow();
     }
 }

@@ -93,10 +93,7 @@ public final class LogModuleV2 implements ChainModule<Settings, Call, Result, Qu
         if (LogNames.isShared(log)) {
             return AppendRules.appendNew(context, append, LogAccess.requireMemberIfShared(context, log));
         }
-        Terms terms = context.getOrDefault(LogTables.TERMS, log);
-        if (!LogTerms.mayAppend(terms, log, context.member())) {
-            throw LogFailuresV2.NOT_A_WRITER.reject();
-        }
+        Terms terms = LogTerms.requireWriter(context, log);
         if (call.hasIfRevision() && call.getIfRevision() != terms.getRevision()) {
             throw LogFailuresV2.TERMS_CHANGED.reject(terms.getRevision());
         }
@@ -107,7 +104,7 @@ public final class LogModuleV2 implements ChainModule<Settings, Call, Result, Qu
         return result;
     }
 
-    private static LogProto.Result trim(CallContext context, Trim trim) {
+    static LogProto.Result trim(CallContext context, Trim trim) {
         String log = trim.getLog();
         requireKey(context, log);
         Trimmer trimmer = Trimmer.ofVersion2(context);
@@ -126,7 +123,7 @@ public final class LogModuleV2 implements ChainModule<Settings, Call, Result, Qu
         return LogProto.Result.newBuilder().setTrimmed(trimmed).build();
     }
 
-    private static void requireKey(CallContext context, String log) {
+    static void requireKey(CallContext context, String log) {
         if (!context.mayWrite(LogNames.permission(context.member(), log))) {
             throw LogFailuresV2.OUTSIDE_PREFIXES.reject();
         }

@@ -18,9 +18,11 @@ import io.quorate.modules.proto.LogV2Proto.Digest;
 import io.quorate.modules.proto.LogV2Proto.Due;
 import io.quorate.modules.proto.LogV2Proto.Terms;
 import io.quorate.modules.proto.LogV2Proto.Turn;
+import io.quorate.modules.proto.LogV3Proto.Edge;
+import io.quorate.modules.proto.LogV3Proto.Lapse;
+import io.quorate.modules.proto.LogV3Proto.Producer;
+import io.quorate.modules.proto.LogV3Proto.Queue;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /** The tables of the module "log", and the running hash that links their entries (log.md, Entries). */
@@ -35,13 +37,21 @@ public final class LogTables {
             Table.of(LogModule.NAME, "attesters", Attester.getDefaultInstance());
     public static final Table<Skips> SKIPS = Table.of(LogModule.NAME, "skips", Skips.getDefaultInstance());
 
-    /** Like the following tables, this one exists only in version 2. */
+    /** Like the following tables, this one exists from version 2 on. */
     public static final Table<Terms> TERMS = Table.of(LogModule.NAME, "terms", Terms.getDefaultInstance());
 
     static final Table<Due> EXPIRY = Table.sorted(LogModule.NAME, "expiry", Due.getDefaultInstance());
     static final Table<Turn> TURN = Table.of(LogModule.NAME, "turn", Turn.getDefaultInstance());
     static final Table<Digest> DIGESTS = Table.of(LogModule.NAME, "digests", Digest.getDefaultInstance());
     static final Table<DeletedIds> DELETED = Table.sorted(LogModule.NAME, "deleted", DeletedIds.getDefaultInstance());
+
+    /** Like the following tables, this one exists only in version 3. */
+    public static final Table<Producer> PRODUCERS =
+            Table.of(LogModule.NAME, "producers", Producer.getDefaultInstance());
+
+    static final Table<Edge> EDGES = Table.of(LogModule.NAME, "edges", Edge.getDefaultInstance());
+    static final Table<Lapse> LAPSES = Table.of(LogModule.NAME, "lapses", Lapse.getDefaultInstance());
+    static final Table<Queue> QUEUE = Table.of(LogModule.NAME, "queue", Queue.getDefaultInstance());
 
     private static final byte[] NAME_TAG = "quorate.log.name.v1".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] ENTRY_TAG = "quorate.log.entry.v1".getBytes(StandardCharsets.US_ASCII);
@@ -61,28 +71,9 @@ public final class LogTables {
                 .build();
     }
 
-    /** The entry with an index that is not negative; empty if it was trimmed, or has not been appended yet. */
+    /** The row of {@link #ENTRIES} for an index that is not negative. {@link LogEntries} also reads the entries of version 3. */
     public static Optional<Entry> entry(StateReader state, String log, long index) {
         return state.get(ENTRIES, entryKey(log, index));
-    }
-
-    /**
-     * Consecutive entries from an index on; none if the log has no entry with that index.
-     *
-     * @param maxBytes the page ends with the entry that brings the encoded entries to this length
-     */
-    public static List<Entry> page(StateReader state, String log, long from, int limit, int maxBytes) {
-        List<Entry> page = new ArrayList<>();
-        long bytes = 0;
-        while (page.size() < limit && bytes < maxBytes) {
-            Optional<Entry> entry = entry(state, log, from + page.size());
-            if (entry.isEmpty()) {
-                break;
-            }
-            page.add(entry.get());
-            bytes += entry.get().getSerializedSize();
-        }
-        return page;
     }
 
     /** The running hash of an encoded {@link Entry}. */
@@ -105,17 +96,17 @@ public final class LogTables {
     }
 
     /** The index of the entry to which a member has given an id. In version 2, that entry may have been deleted. */
-    public static Optional<Long> indexOf(StateReader state, String log, String member, String id) {
+    static Optional<Long> indexOf(StateReader state, String log, String member, String id) {
         return state.get(IDS, idKey(log, member, id)).map(Position::getIndex);
     }
 
     /** Whether the entry at an index of {@link #indexOf} has this data, or had it before it was deleted. */
-    public static boolean hasData(StateReader state, String log, long index, ByteString data) {
+    static boolean hasData(StateReader state, String log, long index, ByteString data) {
         Optional<Entry> entry = entry(state, log, index);
         return entry.isPresent() ? entry.get().getData().equals(data) : KeptIds.hadData(state, log, index, data);
     }
 
-    /** The key in {@link #IDS}. */
+    /** The key in {@link #IDS} or {@link #PRODUCERS}. */
     public static String idKey(String log, String member, String id) {
         return log + "/" + member + "/" + id;
     }

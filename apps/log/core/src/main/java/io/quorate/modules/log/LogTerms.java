@@ -1,5 +1,6 @@
 package io.quorate.modules.log;
 
+import io.quorate.chain.module.CallContext;
 import io.quorate.modules.proto.LogProto.Entry;
 import io.quorate.modules.proto.LogV2Proto.Terms;
 import java.util.Optional;
@@ -22,7 +23,16 @@ public final class LogTerms {
         return entry.getTime() + terms.getPeriods(period).getRetentionMillis();
     }
 
-    static boolean mayAppend(Terms terms, String log, String member) {
+    /** Returns the terms of an own log, if the sender's member may append to it. */
+    static Terms requireWriter(CallContext context, String log) {
+        Terms terms = context.getOrDefault(LogTables.TERMS, log);
+        if (!mayAppend(terms, log, context.member())) {
+            throw LogFailuresV2.NOT_A_WRITER.reject();
+        }
+        return terms;
+    }
+
+    private static boolean mayAppend(Terms terms, String log, String member) {
         return LogNames.isOwnedBy(member, log) || terms.getWritersList().contains(member);
     }
 

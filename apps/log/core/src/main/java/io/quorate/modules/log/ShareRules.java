@@ -112,7 +112,8 @@ final class ShareRules {
         if (before.getRevision() == 0) {
             return 0;
         }
-        return LogTables.entry(state, log, head.getNewest())
+        return new LogEntries(state, log, head)
+                .seek(head.getNewest())
                 .map(newest -> Math.max(before.getKeptUntil(), LogTerms.deadline(before, newest)))
                 .orElse(0L);
     }

@@ -23,6 +23,9 @@ final class Trimmer {
     private int entries;
     private long bytes;
 
+    /** Whether only the limits have ended the last deletion. */
+    private boolean more;
+
     private Trimmer(WriteContext context, boolean isVersion2) {
         this.context = context;
         this.isVersion2 = isVersion2;
@@ -32,6 +35,7 @@ final class Trimmer {
         return new Trimmer(context, false);
     }
 
+    /** Version 3 has the same limits, but only that of work counts the entries of a tree. */
     static Trimmer ofVersion2(WriteContext context) {
         return new Trimmer(context, true);
     }
@@ -59,14 +63,12 @@ final class Trimmer {
     Trimmed trim(String log, Log head, long before, Predicate<Entry> mayBeDeleted) {
         KeptIds kept = new KeptIds(context, log);
         long oldest = head.getOldest();
-        boolean more = false;
-        for (; oldest < Math.min(before, head.getNewest() + 1); oldest++) {
+        long end = Math.min(before, head.getNewest() + 1);
+        long firstOfTree = head.hasTree() ? head.getTree().getFirst() : Long.MAX_VALUE;
+        more = false;
+        for (; oldest < Math.min(end, firstOfTree); oldest++) {
             Entry entry = LogTables.entry(context, log, oldest).orElseThrow();
-            if (!mayBeDeleted.test(entry)) {
-                break;
-            }
-            if (isExhausted()) {
-                more = true;
+            if (!goesOn(entry, mayBeDeleted)) {
                 break;
             }
             delete(log, entry, kept);
@@ -75,6 +77,11 @@ final class Trimmer {
             }
         }
         kept.schedule();
+        if (oldest >= firstOfTree && oldest < end) {
+            oldest = new TreeTrimmer(
+                            context, log, head.toBuilder().setOldest(oldest).build())
+                    .trim(end, entry -> goesOn(entry, mayBeDeleted));
+        }
         if (oldest > head.getOldest()) {
             context.put(LogTables.LOGS, log, head.toBuilder().setOldest(oldest).build());
         }
@@ -83,6 +90,14 @@ final class Trimmer {
                 .setOldest(oldest)
                 .setMore(more)
                 .build();
+    }
+
+    private boolean goesOn(Entry next, Predicate<Entry> mayBeDeleted) {
+        if (!mayBeDeleted.test(next)) {
+            return false;
+        }
+        more = isExhausted();
+        return !more;
     }
 
     private void delete(String log, Entry entry, KeptIds kept) {

@@ -24,7 +24,7 @@ public final class WindowRules {
     }
 
     /** Counts the next entry of a shared log, and returns the log's row with its new agreement. */
-    static Log admit(CallContext context, SharedLog shared, Log head) {
+    static Log admit(CallContext context, SharedLog shared, Log head, long index) {
         Agreement.Builder agreement = head.getAgreement().toBuilder();
         if (!shared.hasAttestation()) {
             // If the same settings return, they must count as changed, so that this entry becomes due.
@@ -34,7 +34,7 @@ public final class WindowRules {
                             .build()
                     : head;
         }
-        long index = head.getNewest() + 1;
+
         countInWindow(context, shared, head.getAgreement(), index);
         // All entries beyond the index that is due are attested together, so the first of them pays.
         if (index == agreement.getDue() + 1) {
@@ -49,11 +49,19 @@ public final class WindowRules {
         return head.toBuilder().setAgreement(agreement).build();
     }
 
+    static boolean isFull(CallContext context, SharedLog shared, Agreement agreement) {
+        return isFull(shared, LogTables.attester(context, shared.getName(), context.member()), agreement);
+    }
+
+    private static boolean isFull(SharedLog shared, Attester attester, Agreement agreement) {
+        long window = shared.getAttestation().getWindow();
+        return window > 0 && unagreedEntries(attester, agreement) >= window;
+    }
+
     private static void countInWindow(CallContext context, SharedLog shared, Agreement agreement, long index) {
         Attester before = LogTables.attester(context, shared.getName(), context.member());
-        long window = shared.getAttestation().getWindow();
-        if (window > 0 && unagreedEntries(before, agreement) >= window) {
-            throw LogFailures.WINDOW_FULL.reject(window);
+        if (isFull(shared, before, agreement)) {
+            throw LogFailures.WINDOW_FULL.reject(shared.getAttestation().getWindow());
         }
         Attester.Builder after = before.toBuilder();
         if (before.getLatest().getLastIndex() <= agreement.getDue()) {

@@ -221,8 +221,7 @@ class AttestationTest {
                 AttestationSettings.newBuilder().addSkipIndexes(0),
                 AttestationSettings.newBuilder().addSkipMembers("a"))) {
             assertThatIllegalArgumentException()
-                    .isThrownBy(() ->
-                            LogAccess.check(LogSettings.of(settings(attested(0).setAttestation(invalid)))));
+                    .isThrownBy(() -> LogAccess.check(settings(attested(0).setAttestation(invalid))));
         }
     }
 

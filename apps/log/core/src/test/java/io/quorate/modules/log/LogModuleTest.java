@@ -306,7 +306,8 @@ class LogModuleTest {
     }
 
     private List<Entry> entries(String log) {
-        return LogTables.page(new TableReader(chain.state()), log, 1, 100, 1 << 20);
+        return new LogEntries(new TableReader(chain.state()), log)
+                .page(1, 100, 1 << 20).stream().map(HashedEntry::entry).toList();
     }
 
     private Usage usage(String member) {

@@ -66,7 +66,8 @@ public final class LogFilesTarget implements FuzzTarget {
         PrintStream out = new PrintStream(printed, true, UTF_8);
         Terminal terminal = new Terminal(InputStream.nullInputStream(), out, out, Map.of(), false);
         ReceiptReport report = new ReceiptReport(log.genesis(), schemas, terminal, false, List.of());
-        ExportCheck check = new ExportCheck(Optional.empty(), report, (name, first, last) -> Optional.empty());
+        ExportCheck check = new ExportCheck(
+                Optional.empty(), report, (name, first, last) -> Optional.empty(), Optional.empty(), Optional.empty());
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(file));
         boolean accepted = ExportFile.begins(in) && check.run(in) == 0;
         List<String> lines = printed.toString(UTF_8).lines().toList();

@@ -34,11 +34,23 @@ public final class ExportReader {
             Optional<TrustedBlock> trusted,
             Function<Outcome.Unproven, String> advice)
             throws IOException {
+        this(in, verifier, trusted, advice, Optional.empty(), Optional.empty());
+    }
+
+    /** Like the other constructor, but it accepts the export of a part, as {@link WholeLog#WholeLog(LogRange, Optional, Optional)} does. */
+    public ExportReader(
+            DataInputStream in,
+            OfflineVerifier verifier,
+            Optional<TrustedBlock> trusted,
+            Function<Outcome.Unproven, String> advice,
+            Optional<Long> from,
+            Optional<Long> to)
+            throws IOException {
         this.in = in;
         this.verifier = receipt -> verifier.verify(receipt, trusted);
         this.advice = advice;
         this.first = nextReceipt().orElseThrow(ExportReader::cutOff);
-        this.whole = new WholeLog(rangeOf(first));
+        this.whole = new WholeLog(rangeOf(first), from, to);
     }
 
     /**

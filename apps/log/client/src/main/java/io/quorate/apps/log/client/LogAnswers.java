@@ -4,13 +4,19 @@ import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.AsOf;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.modules.log.BatchCalls;
+import io.quorate.modules.log.LogModuleV3;
 import io.quorate.modules.proto.LogProto;
+import io.quorate.modules.proto.LogV3Proto.Placed;
+import io.quorate.modules.proto.LogV3Proto.Result;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** The results of the methods {@code log.*}. */
@@ -27,11 +33,21 @@ public final class LogAnswers {
     /** The message of the error with the code {@code NO_LOG_MODULE}. */
     public static final String NO_MODULE =
             "this chain does not run the built-in module log: unless a jar has that name,"
-                    + " its members can add it with quorate proposal new --upgrade NAME --built-in log=2";
+                    + " its members can add it with quorate proposal new --upgrade NAME --built-in log=3";
 
     /** The message of the error with the code {@code OLD_LOG_MODULE}. */
     public static final String OLD_MODULE = "this chain runs version 1 of the module log, and this needs version 2:"
-            + " its members can upgrade it with quorate proposal new --upgrade NAME --built-in log=2";
+            + " its members can upgrade it with quorate proposal new --upgrade NAME --built-in log=3";
+
+    /** The same for what version 3 has added. */
+    public static final String NO_BATCHES =
+            "keys, headers, producers and ids of more than 64 bytes need version 3 of the module log:"
+                    + " the members of this chain can upgrade it with quorate proposal new --upgrade NAME --built-in log=3";
+
+    /** The message of the error with the code {@code SEQUENCE_USED}. */
+    public static final String SEQUENCE_USED =
+            "the producer has gone beyond the number before this entry, but the log has no entry with its number:"
+                    + " that was appended and has been deleted, or was left out, or is still to come. Go on after the producer's last number";
 
     private static final String LOG = "the log's full name";
     private static final String CREATED = "true if this call has created the log; otherwise absent";
@@ -74,8 +90,7 @@ public final class LogAnswers {
          *
          * @param existed whether the log is known to have existed before the call
          */
-        public static Appended of(
-                String log, LogProto.Result result, Height height, TransactionId txId, boolean existed) {
+        public static Appended of(String log, Result result, Height height, TransactionId txId, boolean existed) {
             return new Appended(
                     log,
                     result.getKindCase().name().toLowerCase(Locale.ROOT),
@@ -89,9 +104,48 @@ public final class LogAnswers {
 
         /** The outcome of an append that was not sent, because the state after this block has its entry. */
         public static Appended found(String log, long index, Height height) {
-            LogProto.Result repeated =
-                    LogProto.Result.newBuilder().setRepeated(index).build();
+            Result repeated = Result.newBuilder().setRepeated(index).build();
             return of(log, repeated, height, new TransactionId(Hash.ZERO), true);
+        }
+
+        /** The outcomes that the result of an append or a batch gives to its first entries; none if it was overtaken. */
+        public static List<Appended> allOf(
+                String log, Result result, Height height, TransactionId txId, boolean existed) {
+            if (!result.hasPlaced()) {
+                return result.hasOvertaken() ? List.of() : List.of(of(log, result, height, txId, existed));
+            }
+            Placed placed = result.getPlaced();
+            Map<Integer, Long> repeated = new HashMap<>();
+            placed.getRepeatedList().forEach(entry -> repeated.put(entry.getPosition(), entry.getIndex()));
+            List<Appended> outcomes = new ArrayList<>();
+            long next = placed.getFirst();
+            for (int at = 0; at < Math.min(placed.getCount(), BatchCalls.MAX_ENTRIES); at++) {
+                Long earlier = repeated.get(at);
+                long index = earlier == null ? next++ : earlier;
+                outcomes.add(new Appended(
+                        log,
+                        earlier == null ? "appended" : "repeated",
+                        Optional.of(index),
+                        Optional.empty(),
+                        Optional.empty(),
+                        height,
+                        txId,
+                        !existed && earlier == null && index == 1 ? Optional.of(true) : Optional.empty()));
+            }
+            if (placed.getConflict() > 0) {
+                outcomes.add(of(
+                        log,
+                        Result.newBuilder().setConflict(placed.getConflict()).build(),
+                        height,
+                        txId,
+                        true));
+            }
+            return outcomes;
+        }
+
+        /** Like {@link #found}, if the entry has other content. */
+        public static Appended conflicting(String log, long index, Height height) {
+            return of(log, Result.newBuilder().setConflict(index).build(), height, new TransactionId(Hash.ZERO), true);
         }
 
         /** Whether this call, and no earlier one, has appended the entry. */
@@ -211,16 +265,19 @@ public final class LogAnswers {
             @Doc("the position of its call in the transaction, from 0")
             int operation) {}
 
-    /** Consecutive entries of a log. */
+    /** Consecutive entries of a log, or those with one key. */
     public record EntryPage(
             @Doc(LOG) String log,
-            @Doc("the entries, in order and without gaps") List<LogEntry> entries,
+
+            @Doc("the entries in their order, without gaps unless they were selected by a key")
+            List<LogEntry> entries,
+
             @Doc("the parameter from for the next call") long next,
             @Doc(OLDEST) long oldest,
             @Doc(NEWEST) long newest,
 
             @Doc("the running hash of the entry before from, which must be that of the last entry that the caller has"
-                    + " read; absent if the log ends earlier")
+                    + " read; absent if the log ends earlier, or with a key")
             Optional<Bytes> previousHash,
 
             @Doc(AsOf.DOC) AsOf asOf) {
@@ -239,7 +296,31 @@ public final class LogAnswers {
 
     /** One log. */
     public record LogDetails(
-            @Doc("the log") ListedLog log, @Doc(AsOf.DOC) AsOf asOf) {}
+            @Doc("the log") ListedLog log,
+            @Doc(AsOf.DOC) AsOf asOf,
+
+            @Doc("the version of the module log; absent only from a node of 0.7.0")
+            Optional<Integer> moduleVersion) {
+        /** Whether the chain has version 3 of the module, or a later one. */
+        public boolean hasBatches() {
+            return moduleVersion
+                    .filter(version -> version >= LogModuleV3.SCHEMA.version())
+                    .isPresent();
+        }
+    }
+
+    /** The outcome of a call that opens a named producer. */
+    public record OpenedProducer(
+            @Doc(LOG) String log,
+
+            @Doc("the member that has signed, and to which the producer belongs")
+            String member,
+
+            @Doc("the number of the producer's last entry; 0 if it has none")
+            long lastSequence,
+
+            @Doc("the block that executed this call") Height height,
+            @Doc("this call's transaction") TransactionId txId) {}
 
     /** The outcome of one call that trims a log. */
     public record Trimmed(

@@ -15,10 +15,13 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.UnprovenException;
 import io.quorate.client.VerifyingReader;
+import io.quorate.modules.log.BatchCalls;
 import io.quorate.modules.log.LogNames;
 import io.quorate.modules.log.LogTables;
+import io.quorate.modules.proto.LogProto;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
 import java.time.Duration;
@@ -61,8 +64,19 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
     public Appended append(
             String log, Bytes data, Optional<String> id, Optional<Long> ifIndex, AppendConditions conditions)
             throws RpcErrorException, IOException, InterruptedException {
-        ObjectNode parameters = Json.object().put("log", log).put("dataHex", data.toString());
+        ObjectNode parameters = Json.object().put("log", log).put("dataHex", data.toBytes());
         id.ifPresent(given -> parameters.put("id", given));
+        return append(parameters, ifIndex, conditions);
+    }
+
+    /** Like {@link #append(String, Bytes, Optional, Optional, AppendConditions)}, for an entry that may have a key and headers. */
+    public Appended append(String log, NewEntry entry, Optional<Long> ifIndex, AppendConditions conditions)
+            throws RpcErrorException, IOException, InterruptedException {
+        return append(entry.addContentTo(Json.object().put("log", log).put("id", entry.id())), ifIndex, conditions);
+    }
+
+    private Appended append(ObjectNode parameters, Optional<Long> ifIndex, AppendConditions conditions)
+            throws RpcErrorException, IOException, InterruptedException {
         ifIndex.ifPresent(given -> parameters.put("ifIndex", given));
         return client.call("log.append", conditions.addTo(parameters), Appended.class);
     }
@@ -84,6 +98,7 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
         BatchAppender batches = new BatchAppender(client, log, conditions, Optional.empty());
         for (int done = 0; done < entries.size(); ) {
             List<Appended> outcomes = batches.appendFirst(entries.subList(done, entries.size()));
+            LogProducer.confirm(entries.subList(done, entries.size()), outcomes);
             outcomes.forEach(each);
             if (outcomes.stream().anyMatch(outcome -> outcome.index().isEmpty())) {
                 return false;
@@ -104,7 +119,7 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
 
     /**
      * The index of the entry that a member has appended with an id; empty if there is none. Read the entry or fetch its receipt by
-     * that index, unless it was trimmed. With a verifier, the result is proven.
+     * that index, unless it was trimmed. With a verifier, an index is proven if the log still has that entry. Once version 3 of the module has appended to the log, anything else is the node's word.
      *
      * @throws IllegalArgumentException if there is a verifier, and the name is not a full one
      */
@@ -119,7 +134,54 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
         }
         // Even after a proof of absence, because the node refuses a misspelt log or member.
         ObjectNode parameters = Json.object().put("log", log).put("id", id).put("member", member);
-        return client.call("log.find", parameters, FoundEntry.class).index().filter(index -> verifier.isEmpty());
+        Optional<Long> index =
+                client.call("log.find", parameters, FoundEntry.class).index();
+        return verifier.isEmpty() || index.isEmpty() || provesId(log, index.get(), member, id)
+                ? index
+                : Optional.empty();
+    }
+
+    /** Only the entry itself proves the id of an entry in the log's tree. */
+    private boolean provesId(String log, long index, String member, String id)
+            throws RpcErrorException, IOException, InterruptedException {
+        Optional<LogProto.Log> head = ((Receipt.Entry) verifier.orElseThrow()
+                        .prove(new About.TableEntry(LogTables.LOGS, log))
+                        .claim())
+                .value()
+                .map(LogTables.LOGS::decode);
+        if (head.filter(row -> row.hasTree() && index >= row.getTree().getFirst())
+                .isEmpty()) {
+            return false;
+        }
+        if (index >= head.get().getOldest()
+                && read(log, index, 1, Duration.ZERO).entries().stream()
+                        .noneMatch(entry ->
+                                entry.member().equals(member) && entry.id().equals(Optional.of(id)))) {
+            throw new UnprovenException(
+                    "entry " + index + " of " + log + " lacks the id that the node has found there: try another node");
+        }
+        return true;
+    }
+
+    /** The outcome of repeating an entry, if a member has one with its id in the log. A transaction would learn the same, but spend storage budget. */
+    public Optional<Appended> earlier(String log, String member, NewEntry entry)
+            throws RpcErrorException, IOException, InterruptedException {
+        Optional<Long> index = find(log, member, entry.id());
+        if (index.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            EntryPage page = read(log, index.get(), 1, Duration.ZERO);
+            Height height = page.asOf().height();
+            return page.entries().stream()
+                    .findFirst()
+                    .map(found -> entry.hasContentOf(found)
+                            ? Appended.found(log, found.index(), height)
+                            : Appended.conflicting(log, found.index(), height));
+        } catch (RpcErrorException e) {
+            var _ = oldestAfter(index.get(), e);
+            return Optional.empty(); // the entry is deleted, so only the chain can compare its content
+        }
     }
 
     /** A log's bounds, members and retention time. They are the node's word, even if there is a verifier. */
@@ -163,12 +225,24 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
      */
     public EntryPage read(String log, long from, int limit, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {
-        return read(log, Optional.of(from), limit, wait);
+        return read(new AboutLog(log, from, limit), wait);
+    }
+
+    /**
+     * Like {@link #read(String, long, int, Duration)}, for the entries with a key, of which a page has at most {@link LogAnswers#MAX_PAGE}. A verifier proves each,
+     * but not that none was left out. The wait ends with any new entry of the log. Go on from the page's {@code next}.
+     *
+     * @param from empty for the oldest entry
+     */
+    public EntryPage readByKey(String log, Bytes key, Optional<Long> from, int limit, Duration wait)
+            throws RpcErrorException, IOException, InterruptedException {
+        BatchCalls.requireKey(key.length());
+        return read(new AboutLog(log, from, Math.min(limit, LogAnswers.MAX_PAGE), Optional.of(key)), wait);
     }
 
     /** Like {@link #read(String, long, int, Duration)}, from the oldest entry that the log has when the request arrives. It does not wait. */
     public EntryPage readOldest(String log, int limit) throws RpcErrorException, IOException, InterruptedException {
-        return read(log, Optional.empty(), limit, Duration.ZERO);
+        return read(new AboutLog(log, Optional.empty(), limit), Duration.ZERO);
     }
 
     /**
@@ -184,22 +258,26 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
                 .orElseThrow(() -> error);
     }
 
-    private EntryPage read(String log, Optional<Long> from, int limit, Duration wait)
-            throws RpcErrorException, IOException, InterruptedException {
+    private EntryPage read(AboutLog about, Duration wait) throws RpcErrorException, IOException, InterruptedException {
         if (verifier.isEmpty()) {
-            return ask(log, from, limit, wait);
+            return ask(about, wait);
         }
-        AboutLog about = new AboutLog(LogNames.require(log), from, limit);
+        LogNames.require(about.log());
         Outcome.Proven proven = client.atAnyNode(() -> prove(about, wait), LogClient::reportsDeletion);
-        LogRange range = LogRange.of(proven.claim()).orElseThrow();
-        long first = from.orElse(range.oldest());
+        LogRange range = LogRange.selection(proven.claim()).orElseThrow();
+        List<LogEntry> entries = List.copyOf(range.entries());
+        long first = about.from().orElse(range.oldest());
         return new EntryPage(
-                log,
-                List.copyOf(range.entries()),
-                first + range.entries().size(),
+                about.log(),
+                entries,
+                entries.isEmpty()
+                        ? Math.max(first, range.newest() + 1)
+                        : entries.getLast().index() + 1,
                 range.oldest(),
                 range.newest(),
-                range.newest() >= first - 1 ? Optional.of(range.previousHash()) : Optional.empty(),
+                about.key().isEmpty() && range.newest() >= first - 1
+                        ? Optional.of(range.previousHash())
+                        : Optional.empty(),
                 AsOf.of(proven.under(), false));
     }
 
@@ -260,20 +338,34 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
         return parameters;
     }
 
-    private EntryPage ask(String log, Optional<Long> from, int limit, Duration wait)
-            throws RpcErrorException, IOException, InterruptedException {
-        ObjectNode parameters = readParameters(log, from, limit, wait);
+    private EntryPage ask(AboutLog about, Duration wait) throws RpcErrorException, IOException, InterruptedException {
+        String log = about.log();
+        ObjectNode parameters = readParameters(log, about.from(), about.limit(), wait);
+        about.key().ifPresent(key -> parameters.put("entryKeyHex", key.toBytes()));
         // Of several nodes, the first gets only half of the call's time.
         EntryPage page = client.call("log.read", parameters, wait.multipliedBy(2), EntryPage.class);
         List<LogEntry> entries = page.entries();
-        long first = from.orElse(page.oldest());
+        long first = about.from().orElse(page.oldest());
         boolean isOtherLog = !LogNames.isShort(log) && !page.log().equals(log);
         if (isOtherLog
-                || !LogRange.areConsecutive(entries, LogEntry::index, first)
-                || entries.size() > limit
-                || page.next() != first + entries.size()) {
+                || entries.size() > about.limit()
+                || !(about.key().isPresent()
+                        ? isSelection(page, first, about.key())
+                        : LogRange.areConsecutive(entries, LogEntry::index, first)
+                                && page.next() == first + entries.size())) {
             throw new IOException("the node's entries do not match the request: try another node");
         }
         return page;
+    }
+
+    private static boolean isSelection(EntryPage page, long first, Optional<Bytes> key) {
+        long next = first;
+        for (LogEntry entry : page.entries()) {
+            if (entry.index() < next || !entry.entryKeyHex().equals(key)) {
+                return false;
+            }
+            next = entry.index() + 1;
+        }
+        return page.next() >= next;
     }
 }

@@ -2,14 +2,18 @@ package io.quorate.apps.log.client;
 
 import io.quorate.apps.log.client.LogAnswers.EntryPage;
 import io.quorate.client.RpcErrorException;
+import io.quorate.protocol.types.Bytes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads a log page after page, and skips nothing once it has begun. A read that fails can be repeated. Not thread-safe. */
 public final class LogCursor {
     private final String log;
     private final PageSize pages;
+    private Optional<Bytes> key = Optional.empty();
+    private boolean hasBegun;
     private LogPosition position;
     private boolean mayBeginLater;
 
@@ -28,7 +32,13 @@ public final class LogCursor {
         this.pages = pages;
     }
 
-    /** The position after the last entry that was read. */
+    /** Makes the cursor pass over the entries that lack this key. Only its first position is checked against the log's history. */
+    public LogCursor selecting(Optional<Bytes> wanted) {
+        key = wanted;
+        return this;
+    }
+
+    /** The position after the last entry that was read, or passed over. */
     public LogPosition position() {
         return position;
     }
@@ -36,14 +46,29 @@ public final class LogCursor {
     /** Reads the next page, of at most {@code wanted} entries. It fails like {@link LogClient#read(String, LogPosition, int, Duration)}. */
     public EntryPage next(LogClient logs, long wanted, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {
-        EntryPage page = pages.read(wanted, limit -> readOrBeginLater(logs, limit, isBehind ? Duration.ZERO : wait));
+        EntryPage page = pages.read(
+                wanted,
+                limit -> key.isPresent()
+                        ? select(logs, key.get(), limit, isBehind ? Duration.ZERO : wait)
+                        : readOrBeginLater(logs, limit, isBehind ? Duration.ZERO : wait));
         mayBeginLater = false;
+        hasBegun = true;
         isBehind = page.next() <= page.newest();
         List<LogEntry> entries = page.entries();
         if (!entries.isEmpty()) {
             position = page.positionAfter(entries.getLast());
+        } else if (page.next() > position.index() + 1) {
+            position = LogPosition.before(page.next());
         }
         return page;
+    }
+
+    private EntryPage select(LogClient logs, Bytes wanted, int limit, Duration wait)
+            throws RpcErrorException, IOException, InterruptedException {
+        if (!hasBegun) {
+            readOrBeginLater(logs, 1, Duration.ZERO);
+        }
+        return logs.readByKey(log, wanted, Optional.of(position.index() + 1), limit, wait);
     }
 
     private EntryPage readOrBeginLater(LogClient logs, int limit, Duration wait)

@@ -3,13 +3,14 @@ package io.quorate.apps.log.client;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.text.Utf8Text;
-import io.quorate.chain.module.Encoding;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.modules.log.LogTables;
+import io.quorate.modules.log.HashedEntry;
+import io.quorate.modules.log.ProducerNames;
 import io.quorate.modules.proto.LogProto.Entry;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
+import java.util.List;
 import java.util.Optional;
 
 /** An entry of a log, as the RPC gives it. Its bytes are {@link #dataHex}, whether or not they are text. */
@@ -30,23 +31,48 @@ public record LogEntry(
         @Doc("that block's time") BlockTime timeMillis,
 
         @Doc("the running hash over this entry and all before it")
-        Hash hash) {
+        Hash hash,
+
+        @Doc("its key, if it has one whose bytes are UTF-8") Optional<String> entryKey,
+
+        @Doc("its key's bytes, if any; a lean answer has them only if they are not UTF-8") @Values(text = "entryKey")
+        Optional<Bytes> entryKeyHex,
+
+        @Doc("its headers, if any, in their order") Optional<List<EntryHeader>> headers,
+        @Doc("the producer that appended it, if any") Optional<String> producer,
+        @Doc("the number that the producer has given it") Optional<Long> sequence) {
     /**
-     * Converts a row of the table of entries.
+     * Converts a stored entry.
      *
      * @throws IllegalArgumentException if its height or time is negative
      */
-    public static LogEntry of(Entry row) {
+    public static LogEntry of(HashedEntry hashed) {
+        Entry row = hashed.entry();
+        Optional<Bytes> key = row.getEntryKey().isEmpty()
+                ? Optional.empty()
+                : Optional.of(Bytes.of(row.getEntryKey().toByteArray()));
+        Optional<String> producer = Optional.of(row.getProducer()).filter(name -> !name.isEmpty());
         Bytes data = Bytes.of(row.getData().toByteArray());
         return new LogEntry(
                 row.getIndex(),
                 Utf8Text.of(data),
                 data,
-                row.getId().isEmpty() ? Optional.empty() : Optional.of(row.getId()),
+                ProducerNames.idOf(row),
                 row.getMember(),
                 Bytes.of(row.getKey().toByteArray()),
                 new Height(row.getHeight()),
                 new BlockTime(row.getTime()),
-                LogTables.runningHash(Encoding.encode(row)));
+                Hash.of(hashed.hash()),
+                key.flatMap(Utf8Text::of),
+                key,
+                row.getHeadersCount() == 0
+                        ? Optional.empty()
+                        : Optional.of(row.getHeadersList().stream()
+                                .map(header -> EntryHeader.of(
+                                        header.getName(),
+                                        Bytes.of(header.getValue().toByteArray())))
+                                .toList()),
+                producer,
+                producer.map(_ -> row.getSequence()));
     }
 }

@@ -2,12 +2,15 @@ package io.quorate.apps.log.client;
 
 import io.quorate.api.application.EntryKinds;
 import io.quorate.api.text.Quoted;
+import io.quorate.modules.log.LogEntries;
 import io.quorate.modules.log.LogTables;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.protobuf.StrictReader;
 import io.quorate.protocol.types.Receipt;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** The entries of logs in receipts (log.md, Receipts). They have the kinds of their tables. */
 final class LogEntryKinds implements EntryKinds {
@@ -29,8 +32,28 @@ final class LogEntryKinds implements EntryKinds {
     }
 
     @Override
+    public boolean commitsTo(Receipt.Entry row, Receipt.Run run) {
+        if (!row.kind().equals(LogTables.LOGS.toString()) || row.value().isEmpty()) {
+            return false;
+        }
+        List<byte[]> values = run.values();
+        try {
+            return IntStream.range(1, values.size())
+                            .allMatch(at -> precedes(LogTables.ENTRIES.toString(), values.get(at - 1), values.get(at)))
+                    && LogEntries.proves(
+                            StrictReader.of(LogTables.LOGS.prototype())
+                                    .read(row.value().get()),
+                            LogRange.decode(values.getLast()).getIndex(),
+                            LogTables.runningHash(values.getLast()),
+                            run.siblings());
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    @Override
     public Optional<String> describeAll(Receipt.Entries claim) {
-        return LogRange.of(claim).map(LogEntryKinds::describe);
+        return LogRange.selection(claim).map(LogEntryKinds::describe);
     }
 
     private static String describe(LogRange range) {
@@ -40,7 +63,9 @@ final class LogEntryKinds implements EntryKinds {
             return log + (range.newest() == 0 ? " has no entries" : " has no entry after " + range.newest());
         }
         long first = entries.getFirst().index();
-        return (entries.size() == 1 ? "entry " + first : "entries " + first + " to " + (first + entries.size() - 1))
-                + " of " + log + ", whose newest entry is " + range.newest();
+        long last = entries.getLast().index();
+        String some = last - first < entries.size() ? "" : entries.size() + " of the ";
+        return (first == last ? "entry " + first : some + "entries " + first + " to " + last) + " of " + log
+                + ", whose newest entry is " + range.newest();
     }
 }

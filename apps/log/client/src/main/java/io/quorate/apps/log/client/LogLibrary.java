@@ -10,6 +10,7 @@ import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Names;
 import io.quorate.modules.log.LogModule;
 import io.quorate.modules.log.LogModuleV2;
+import io.quorate.modules.log.LogModuleV3;
 import io.quorate.modules.log.LogNames;
 import io.quorate.modules.proto.LogProto;
 import io.quorate.protocol.types.ModuleSpec;
@@ -24,18 +25,32 @@ public final class LogLibrary implements ApplicationLibrary {
 
     @Override
     public List<ChainModule<?, ?, ?, ?>> modules() {
-        return List.of(new LogModuleV2(), new LogModule());
+        return List.of(new LogModuleV3(), new LogModuleV2(), new LogModule());
     }
 
     @Override
     public ModuleSpec forDevelopment(ModuleSpec module, List<String> members) {
-        if (!module.name().equals(LogModule.NAME)) {
-            return module;
-        }
-        return LogModuleV2.SCHEMA.spec(LogModuleV2.SCHEMA.settings().toBuilder()
-                .addShared(
-                        LogProto.SharedLog.newBuilder().setName(DEVELOPMENT_LOG).addAllMembers(members))
-                .build());
+        return module.name().equals(LogModule.NAME)
+                ? LogModuleV3.SCHEMA.spec(LogModuleV3.SCHEMA.settings().toBuilder()
+                        .addShared(developmentLog(members))
+                        .build())
+                : module;
+    }
+
+    @Override
+    public ModuleSpec forBuiltInChains(ModuleSpec module, List<String> members) {
+        return module.name().equals(LogModule.NAME)
+                ? LogModuleV2.SCHEMA.spec(LogModuleV2.SCHEMA.settings().toBuilder()
+                        .addShared(developmentLog(members))
+                        .build())
+                : module;
+    }
+
+    private static LogProto.SharedLog developmentLog(List<String> members) {
+        return LogProto.SharedLog.newBuilder()
+                .setName(DEVELOPMENT_LOG)
+                .addAllMembers(members)
+                .build();
     }
 
     @Override
@@ -51,6 +66,7 @@ public final class LogLibrary implements ApplicationLibrary {
     @Override
     public boolean isOncePerMember(String method, JsonNode parameters) {
         return method.equals("log.appendBatch")
+                || method.equals("log.openProducer")
                 || (method.equals("log.append") && parameters.path("id").isString());
     }
 

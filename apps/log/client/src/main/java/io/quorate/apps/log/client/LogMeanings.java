@@ -5,6 +5,7 @@ import io.quorate.api.rpc.CallMeaning;
 import io.quorate.chain.module.Encoding;
 import io.quorate.modules.proto.LogProto;
 import io.quorate.modules.proto.LogV2Proto;
+import io.quorate.modules.proto.LogV3Proto;
 import java.util.Optional;
 
 /** Says what the results of the module's calls mean. See log.md. */
@@ -12,22 +13,26 @@ final class LogMeanings {
     private LogMeanings() {}
 
     static Optional<CallMeaning> of(Message result, Optional<Message> call) {
-        if (!(result instanceof LogProto.Result || result instanceof LogV2Proto.Result)) {
+        if (!(result instanceof LogProto.Result
+                || result instanceof LogV2Proto.Result
+                || result instanceof LogV3Proto.Result)) {
             return Optional.empty();
         }
         return Optional.of(meaning(
-                upgraded(result, LogV2Proto.Result.getDefaultInstance()),
-                call.map(known -> upgraded(known, LogV2Proto.Call.getDefaultInstance()))
-                        .filter(LogV2Proto.Call::hasAppend)
-                        .map(known -> known.getAppend().getLog())));
+                upgraded(result, LogV3Proto.Result.getDefaultInstance()),
+                call.map(known -> upgraded(known, LogV3Proto.Call.getDefaultInstance()))
+                        .filter(known -> known.hasAppend() || known.hasBatch())
+                        .map(known -> known.hasBatch()
+                                ? known.getBatch().getLog()
+                                : known.getAppend().getLog())));
     }
 
-    /** Each message of version 2 extends the one of version 1. */
+    /** Each message of a version extends the one of the version before it. */
     private static <M extends Message> M upgraded(Message message, M prototype) {
         return Encoding.decodeStrictly(prototype, Encoding.embed(message));
     }
 
-    private static CallMeaning meaning(LogV2Proto.Result result, Optional<String> log) {
+    private static CallMeaning meaning(LogV3Proto.Result result, Optional<String> log) {
         return switch (result.getKindCase()) {
             case APPENDED -> about(CallMeaning.success(), log, result.getAppended());
             case REPEATED ->
@@ -56,8 +61,24 @@ final class LogMeanings {
                 result.getAttested() == LogProto.AttestOutcome.DIVERGED
                         ? CallMeaning.refusal("diverged", "A quorum has attested another state for this entry.")
                         : CallMeaning.success();
-            case TRIMMED, SHARED, KIND_NOT_SET -> CallMeaning.success();
+            case PLACED -> meaning(ofFirst(result.getPlaced()), log);
+            case OVERTAKEN ->
+                CallMeaning.repetition(
+                        "Nothing was appended: the producer has reached the number " + result.getOvertaken() + ".");
+            case TRIMMED, SHARED, OPENED, KIND_NOT_SET -> CallMeaning.success();
         };
+    }
+
+    /** A batch means what its first new entry does or, if it has none, its last. */
+    private static LogV3Proto.Result ofFirst(LogV3Proto.Placed placed) {
+        LogV3Proto.Result.Builder one = LogV3Proto.Result.newBuilder();
+        if (placed.getFirst() > 0 || (placed.getRepeatedCount() == 0 && placed.getConflict() == 0)) {
+            return one.setAppended(placed.getFirst()).build();
+        }
+        return (placed.getConflict() > 0
+                        ? one.setConflict(placed.getConflict())
+                        : one.setRepeated(placed.getRepeatedList().getLast().getIndex()))
+                .build();
     }
 
     private static CallMeaning about(CallMeaning meaning, Optional<String> log, long index) {

@@ -16,6 +16,7 @@ final class LogMethodKinds {
             case "log.get" -> MethodKind.READ;
             case "log.list" -> MethodKind.READ;
             case "log.locate" -> MethodKind.READ;
+            case "log.openProducer" -> MethodKind.SIGNED_WRITE;
             case "log.read" -> MethodKind.READ;
             case "log.share" -> MethodKind.SIGNED_WRITE;
             case "log.trim" -> MethodKind.SIGNED_WRITE;

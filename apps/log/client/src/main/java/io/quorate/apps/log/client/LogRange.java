@@ -3,6 +3,7 @@ package io.quorate.apps.log.client;
 import com.google.protobuf.ByteString;
 import io.quorate.api.receipt.ProvenTables;
 import io.quorate.client.About;
+import io.quorate.modules.log.HashedEntry;
 import io.quorate.modules.log.LogNames;
 import io.quorate.modules.log.LogTables;
 import io.quorate.modules.proto.LogProto.Entry;
@@ -11,6 +12,7 @@ import io.quorate.protocol.protobuf.StrictReader;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Receipt;
 import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
  *
  * @param oldest the lowest index that was not trimmed
  * @param newest the index of the last append; 0 if there was none
- * @param entries consecutive entries; none if the receipt only says where the log ends. Each is hashed anew when it is
+ * @param entries consecutive entries, unless they are a {@linkplain #selection selection}; none if the receipt only says where the log ends. Each is hashed anew when it is
  *     read, so that a check of the bounds costs little
  * @param previousHash the running hash before the first of these entries or, if there is none, after the log's newest one
  */
@@ -31,41 +33,84 @@ public record LogRange(String log, long oldest, long newest, List<LogEntry> entr
 
     /** Reads a claim, and verifies nothing: pass that of a proven outcome. Empty if it is not the claim of a range. */
     public static Optional<LogRange> of(Receipt.Claim claim) {
+        return claim instanceof Receipt.Entries several && several.runs().size() > 1
+                ? Optional.empty()
+                : selection(claim);
+    }
+
+    /** Like {@link #of}, but the entries need only be in their order. Nothing proves that those between them have other keys. */
+    public static Optional<LogRange> selection(Receipt.Claim claim) {
         if (!(claim instanceof Receipt.Entries several)
-                || several.entries().size() > 2
+                || several.entries().size() > (several.runs().isEmpty() ? 2 : 1)
                 || !several.entries().getFirst().kind().equals(LogTables.LOGS.toString())) {
             return Optional.empty();
         }
         try {
             String log = LogNames.require(several.entries().getFirst().name());
             Log head = LogTables.head(new ProvenTables(several), log);
-            List<LogEntry> entries = several.entries().size() == 1 ? List.of() : entries(log, several);
-            ByteString previous = entries.isEmpty()
-                    ? head.getHash()
-                    : decode(rows(several).findFirst().orElseThrow()).getPreviousHash();
-            return Optional.of(
-                    new LogRange(log, head.getOldest(), head.getNewest(), entries, Bytes.of(previous.toByteArray())));
+            List<Row> rows = several.entries().size() == 2 ? ofTable(log, several) : ofTree(several);
+            ByteString previous =
+                    rows.isEmpty() ? head.getHash() : rows.getFirst().entry().getPreviousHash();
+            return Optional.of(new LogRange(
+                    log, head.getOldest(), head.getNewest(), lazily(rows), Bytes.of(previous.toByteArray())));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
-    private static List<LogEntry> entries(String log, Receipt.Entries claim) {
-        Receipt.Entry last = claim.entries().get(1);
-        List<Entry> rows = rows(claim).map(LogRange::decode).toList();
-        long first = rows.isEmpty() ? 0 : rows.getFirst().getIndex();
-        if (last.value().isEmpty()
-                || first < 1
-                || !areConsecutive(rows, Entry::getIndex, first)
-                || rows.stream().anyMatch(row -> row.getHeight() < 0 || row.getTime() < 0)
-                || !About.isEntry(
-                        last, LogTables.ENTRIES.toString(), LogTables.entryKey(log, first + rows.size() - 1))) {
-            throw new IllegalArgumentException("the entries are not a range of this log");
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Row(Entry entry, byte[] encoded) {
+        long index() {
+            return entry.getIndex();
         }
+    }
+
+    private static List<Row> ofTable(String log, Receipt.Entries claim) {
+        Receipt.Entry last = claim.entries().get(1);
+        List<Row> rows = consecutive(Stream.concat(claim.predecessors().stream(), last.value().stream()), 0);
+        require(last.value().isPresent()
+                && About.isEntry(
+                        last,
+                        LogTables.ENTRIES.toString(),
+                        LogTables.entryKey(log, rows.getLast().index())));
+        return rows;
+    }
+
+    private static List<Row> ofTree(Receipt.Entries claim) {
+        List<Row> rows = new ArrayList<>();
+        for (Receipt.Run run : claim.runs()) {
+            rows.addAll(consecutive(
+                    run.values().stream(), rows.isEmpty() ? 0 : rows.getLast().index()));
+        }
+        return rows;
+    }
+
+    private static List<Row> consecutive(Stream<byte[]> values, long after) {
+        List<Row> rows = values.map(value -> new Row(decode(value), value)).toList();
+        require(!rows.isEmpty()
+                && rows.getFirst().index() > after
+                && areConsecutive(rows, Row::index, rows.getFirst().index())
+                && rows.stream()
+                        .allMatch(row ->
+                                row.entry().getHeight() >= 0 && row.entry().getTime() >= 0));
+        return rows;
+    }
+
+    private static void require(boolean holds) {
+        if (!holds) {
+            throw new IllegalArgumentException("the entries are not of this log, or not in their order");
+        }
+    }
+
+    private static List<LogEntry> lazily(List<Row> rows) {
         return new AbstractList<>() {
             @Override
             public LogEntry get(int index) {
-                return LogEntry.of(rows.get(index));
+                Row row = rows.get(index);
+                return LogEntry.of(new HashedEntry(
+                        row.entry(),
+                        row.encoded(),
+                        LogTables.runningHash(row.encoded()).toBytes()));
             }
 
             @Override
@@ -73,10 +118,6 @@ public record LogRange(String log, long oldest, long newest, List<LogEntry> entr
                 return rows.size();
             }
         };
-    }
-
-    private static Stream<byte[]> rows(Receipt.Entries claim) {
-        return Stream.concat(claim.predecessors().stream(), claim.entries().get(1).value().stream());
     }
 
     static <T> boolean areConsecutive(List<T> entries, ToLongFunction<T> index, long from) {

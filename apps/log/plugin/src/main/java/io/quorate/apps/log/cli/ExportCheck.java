@@ -17,7 +17,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /** Verifies an exported log, and prints its entries and the verdict (log.md, Export). */
-record ExportCheck(Optional<TrustedBlock> trusted, ReceiptReport report, Demand demand) {
+record ExportCheck(
+        Optional<TrustedBlock> trusted, ReceiptReport report, Demand demand, Optional<Long> from, Optional<Long> to) {
     /** What the caller expects of the file. */
     interface Demand {
         /** Says why these entries are not the expected ones. */
@@ -39,7 +40,9 @@ record ExportCheck(Optional<TrustedBlock> trusted, ReceiptReport report, Demand 
                 in,
                 new OfflineVerifier(report.genesis()),
                 trusted,
-                refused -> ReceiptTrust.advice(refused).replace("quorate receipt", "quorate log export"));
+                refused -> ReceiptTrust.advice(refused).replace("quorate receipt", "quorate log export"),
+                from,
+                to);
         WholeLog whole = export.whole();
         requireDemand(whole.name(), whole.first(), Long.MAX_VALUE);
         export.readAll(range -> report.terminal().print(range.entries().stream().map(this::line)));
@@ -73,8 +76,11 @@ record ExportCheck(Optional<TrustedBlock> trusted, ReceiptReport report, Demand 
             return;
         }
         report.terminal()
-                .print("proven: " + whole.describe() + "; that includes all that it had in block " + block.height()
-                        + ", at " + When.seconds(block.time()));
+                .print("proven: " + whole.describe()
+                        + (whole.isWhole()
+                                ? "; that includes all that it had in block "
+                                : "; that is a part of what it had in block ")
+                        + block.height() + ", at " + When.seconds(block.time()));
         report.printAssumptions(first);
     }
 

@@ -1,8 +1,11 @@
 package io.quorate.apps.log.cli;
 
 import io.quorate.api.text.Utf8Text;
+import io.quorate.apps.log.client.EntryHeader;
+import io.quorate.apps.log.client.LogProducer;
 import io.quorate.apps.log.client.NewEntry;
 import io.quorate.crypto.file.TextFile;
+import io.quorate.modules.log.BatchCalls;
 import io.quorate.modules.log.LogCalls;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
@@ -10,6 +13,8 @@ import io.quorate.protocol.types.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.nio.file.FileSystemException;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -21,7 +26,7 @@ final class InputLines {
     private static final int BYTE_ORDER_MARK_BYTES = 3;
 
     private final InputStream input;
-    private final String idPrefix;
+    private final Labels labels;
     private final byte[] buffer = new byte[16 << 10];
     private final ByteArrayOutputStream begun = new ByteArrayOutputStream();
     private long number = 1;
@@ -31,9 +36,16 @@ final class InputLines {
     /** @param number the one that an editor shows */
     record Line(long number, NewEntry entry) {}
 
-    InputLines(InputStream input, String idPrefix) {
+    /**
+     * What all entries get beside their data.
+     *
+     * @param idPrefix if there is a producer, its name
+     */
+    record Labels(String idPrefix, Optional<LogProducer> producer, Optional<Bytes> key, List<EntryHeader> headers) {}
+
+    InputLines(InputStream input, Labels labels) {
         this.input = input;
-        this.idPrefix = idPrefix;
+        this.labels = labels;
     }
 
     /**
@@ -68,12 +80,15 @@ final class InputLines {
     private void endLine(Consumer<Line> each) {
         String text = text(begun.toByteArray());
         if (!text.isBlank()) {
-            String id = idPrefix + "-" + ++entries;
+            String id = labels.idPrefix() + "-" + ++entries;
+            var _ = OperatorException.check(
+                    "--id is too long for the number of line " + number + ": ", () -> BatchCalls.requireId(id));
+            NewEntry entry = OperatorException.check(
+                    "line " + number + ": ",
+                    () -> new NewEntry(id, Bytes.ofText(text), labels.key(), labels.headers()));
             each.accept(new Line(
                     number,
-                    OperatorException.check(
-                            "--id is too long for the number of line " + number + ": ",
-                            () -> new NewEntry(id, Bytes.ofText(text)))));
+                    labels.producer().map(producer -> producer.number(entry)).orElse(entry)));
         }
         begun.reset();
         number++;

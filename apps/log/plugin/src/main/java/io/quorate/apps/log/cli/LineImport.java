@@ -3,6 +3,7 @@ package io.quorate.apps.log.cli;
 import io.quorate.api.json.Json;
 import io.quorate.apps.log.cli.InputLines.Line;
 import io.quorate.apps.log.client.LogAnswers.Appended;
+import io.quorate.apps.log.client.LogProducer;
 import io.quorate.apps.log.client.NewEntry;
 import io.quorate.cli.terminal.LastWords;
 import io.quorate.cli.terminal.Terminal;
@@ -66,7 +67,9 @@ final class LineImport {
         for (List<Line> lines = ahead.await(); !lines.isEmpty(); lines = ahead.await()) {
             List<Appended> outcomes;
             try {
-                outcomes = appender.appendFirst(lines.stream().map(Line::entry).toList());
+                List<NewEntry> entries = lines.stream().map(Line::entry).toList();
+                outcomes = appender.appendFirst(entries);
+                LogProducer.confirm(entries, outcomes);
                 account(lines, outcomes);
             } catch (OperatorException e) {
                 throw explained(e);

@@ -1,25 +1,20 @@
 package io.quorate.apps.log.cli;
 
 import io.quorate.apps.log.client.AppendConditions;
+import io.quorate.apps.log.client.AppendTransaction;
 import io.quorate.apps.log.client.BatchAppender;
 import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.LogAnswers.Appended;
-import io.quorate.apps.log.client.LogAnswers.EntryPage;
 import io.quorate.apps.log.client.LogClient;
 import io.quorate.apps.log.client.NewEntry;
 import io.quorate.chain.module.Operation;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.transactions.SigningClient;
 import io.quorate.client.QuorateClient;
-import io.quorate.client.RpcErrorException;
 import io.quorate.client.VerifyingReader;
-import io.quorate.modules.log.LogCalls;
-import io.quorate.modules.log.LogModule;
 import io.quorate.modules.log.LogNames;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Transaction;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +30,9 @@ final class LocalAppender {
 
     private boolean logExists;
 
-    /** How many entries the next transaction may have. It doubles for as long as they succeed. */
+    private Optional<Boolean> hasBatches = Optional.empty();
+
+    /** Before version 3, how many entries the next transaction may have. It doubles for as long as they succeed. */
     private int batchLimit = 1;
 
     LocalAppender(SigningClient signing, String log, AppendConditions conditions, boolean hasNewIds)
@@ -48,12 +45,18 @@ final class LocalAppender {
 
     /** Like {@link BatchAppender#appendFirst}, with one transaction. */
     List<Appended> appendFirst(List<NewEntry> entries) throws InterruptedException {
+        requireLog();
+        Optional<Appended> earlier = earlier(entries.getFirst());
+        if (earlier.isPresent()) {
+            return List.of(earlier.get());
+        }
+        if (hasBatches()) {
+            return send(entries, Optional.empty());
+        }
         List<NewEntry> batch = firstNew(entries);
         List<Appended> outcomes;
         try {
-            outcomes = batch.isEmpty()
-                    ? List.of(append(entries.getFirst(), Optional.empty()))
-                    : send(batch, Optional.empty());
+            outcomes = send(batch.isEmpty() ? entries.subList(0, 1) : batch, Optional.empty());
         } catch (OperatorException e) {
             if (batch.size() <= 1 || e.isInDoubt()) {
                 throw e;
@@ -65,11 +68,10 @@ final class LocalAppender {
         return outcomes;
     }
 
-    /** The first entries whose ids are unused. A conflict fails no transaction, so the entries after it would leave a gap. */
+    /** The first entries whose ids are unused. A conflict fails no transaction, so the appends after it would leave a gap. */
     private List<NewEntry> firstNew(List<NewEntry> entries) throws InterruptedException {
-        requireLog();
         List<NewEntry> batch = new ArrayList<>();
-        for (NewEntry entry : BatchAppender.fitting(log, entries, 1)) {
+        for (NewEntry entry : entries) {
             if (batch.size() == batchLimit || indexOf(entry).isPresent()) {
                 break;
             }
@@ -80,30 +82,47 @@ final class LocalAppender {
 
     Appended append(NewEntry entry, Optional<Long> ifIndex) throws InterruptedException {
         requireLog();
-        Optional<Long> index = indexOf(entry);
-        if (index.isPresent()) {
-            Optional<Appended> earlier = signing.client().typed("log.read", node -> repeated(node, index.get(), entry));
-            if (earlier.isPresent()) {
-                return earlier.get();
-            }
-        }
-        return send(List.of(entry), ifIndex).getFirst();
+        Optional<Appended> earlier = earlier(entry);
+        return earlier.isPresent()
+                ? earlier.get()
+                : send(List.of(entry), ifIndex).getFirst();
     }
 
-    private Operation call(NewEntry entry, Optional<Long> ifIndex) {
-        return OperatorException.check(
-                "",
-                () -> LogCalls.append(log, entry.data(), Optional.of(entry.id()), ifIndex, conditions.ifRevision()));
+    private Optional<Appended> earlier(NewEntry entry) throws InterruptedException {
+        return logExists && earlierWriter.isPresent()
+                ? signing.client().typed("log.read", node -> reader(node).earlier(log, earlierWriter.get(), entry))
+                : Optional.empty();
     }
 
     private List<Appended> send(List<NewEntry> entries, Optional<Long> ifIndex) throws InterruptedException {
-        SigningClient.Done done = signing.perform(
-                entries.stream().map(entry -> call(entry, ifIndex)).toArray(Operation[]::new));
-        return done
-                .results(entries.size(), LogModule.SCHEMA, result -> !result.hasTrimmed() && !result.hasAttested())
-                .stream()
-                .map(result -> Appended.of(log, result, done.height(), done.id(), logExists))
-                .toList();
+        boolean isBatch = hasBatches();
+        AppendTransaction calls = OperatorException.check(
+                "",
+                () -> AppendTransaction.of(
+                        log,
+                        entries,
+                        ifIndex,
+                        conditions,
+                        isBatch,
+                        signing.signer().publicKey()));
+        SigningClient.Done done = signing.perform(calls.operations().toArray(Operation[]::new));
+        List<Appended> outcomes;
+        try {
+            outcomes = calls.outcomes(done.result(), done.height(), logExists);
+        } catch (IllegalArgumentException e) {
+            throw OperatorException.failure(String.valueOf(e.getMessage()), e);
+        }
+        return outcomes.isEmpty()
+                ? List.of(earlier(entries.getFirst())
+                        .orElseThrow(() -> OperatorException.failure("SEQUENCE_USED: " + LogAnswers.SEQUENCE_USED)))
+                : outcomes;
+    }
+
+    private boolean hasBatches() throws InterruptedException {
+        if (hasBatches.isEmpty()) {
+            var _ = lookUpLog();
+        }
+        return hasBatches.orElseThrow();
     }
 
     private void requireLog() throws InterruptedException {
@@ -114,10 +133,10 @@ final class LocalAppender {
     }
 
     private boolean lookUpLog() throws InterruptedException {
-        return signing.client()
-                .typed("log.get", node -> new LogClient(node, Optional.empty()).get(log))
-                .log()
-                .exists();
+        LogAnswers.LogDetails details =
+                signing.client().typed("log.get", node -> new LogClient(node, Optional.empty()).get(log));
+        hasBatches = Optional.of(details.hasBatches());
+        return details.log().exists();
     }
 
     /** The index of the entry that has this one's id. */
@@ -133,22 +152,5 @@ final class LocalAppender {
                 signing.verifier()
                         .map(trust ->
                                 new VerifyingReader(node, trust.genesis(), trust.trusted(), ReceiptTrust.RECENT)));
-    }
-
-    /** The outcome if the log has the entry at this index. A transaction would learn the same, but spend storage budget. */
-    private Optional<Appended> repeated(QuorateClient node, long index, NewEntry entry)
-            throws RpcErrorException, IOException, InterruptedException {
-        try {
-            EntryPage page = reader(node).read(log, index, 1, Duration.ZERO);
-            return page.entries().stream()
-                    .filter(found -> found.dataHex().equals(entry.data()))
-                    .map(found -> Appended.found(log, found.index(), page.asOf().height()))
-                    .findFirst();
-        } catch (RpcErrorException e) {
-            if (e.data("oldest").isEmpty()) {
-                throw e;
-            }
-            return Optional.empty(); // the entry is deleted, so only the chain can compare its data
-        }
     }
 }

@@ -1,7 +1,9 @@
 package io.quorate.apps.log.cli;
 
+import io.quorate.api.text.Quoted;
 import io.quorate.apps.log.client.AppendConditions;
 import io.quorate.apps.log.client.BatchAppender;
+import io.quorate.apps.log.client.EntryHeader;
 import io.quorate.apps.log.client.LogAnswers.Appended;
 import io.quorate.apps.log.client.LogClient;
 import io.quorate.apps.log.client.NewEntry;
@@ -13,9 +15,12 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.client.QuorateClient;
+import io.quorate.modules.log.BatchCalls;
 import io.quorate.modules.log.LogCalls;
+import io.quorate.modules.log.ProducerNames;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Bytes;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -39,6 +44,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  quorate log append orders 'order 17 shipped' --id shipped-17",
+            "  quorate log append shipments loaded --entry-key S-17 --header type=status",
             "  quorate log append @shared 'acme leads' --if-index 8",
             "  quorate log append images - < image.png",
             "  quorate log append events --lines --data-file events.jsonl --id import-7",
@@ -77,6 +83,18 @@ final class LogAppendCommand implements Callable<Integer> {
                     "Append nothing if your member has an entry with this id in the log, so that the command is safe to repeat. Default: a random one.")
     private Optional<String> id = Optional.empty();
 
+    @Option(
+            names = "--entry-key",
+            paramLabel = "KEY",
+            description = "A key by which readers can select the entry, or with --lines all entries.")
+    private Optional<String> key = Optional.empty();
+
+    @Option(
+            names = "--header",
+            paramLabel = "NAME=VALUE",
+            description = "A header of the entry. Repeat it for several.")
+    private List<String> headers = List.of();
+
     @Option(names = "--if-index", paramLabel = "INDEX", description = "Append only if the entry gets this index.")
     private Optional<Long> ifIndex = Optional.empty();
 
@@ -107,7 +125,7 @@ final class LogAppendCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         ifRevision.ifPresent(revision -> LogCommand.requirePositive("--if-revision", revision));
-        usedId = OperatorException.check("--id: ", () -> id.map(LogCalls::requireId))
+        usedId = OperatorException.check("--id: ", () -> id.map(BatchCalls::requireId))
                 .orElseGet(() -> UUID.randomUUID().toString());
         if (lines) {
             return appendLines();
@@ -120,11 +138,13 @@ final class LogAppendCommand implements Callable<Integer> {
         Bytes data = text.isPresent()
                 ? streams.argument(text.get(), LogCalls.MAX_DATA_BYTES)
                 : streams.file(file.orElseThrow(), LogCalls.MAX_DATA_BYTES);
+        NewEntry entry =
+                OperatorException.check("", () -> new NewEntry(usedId, data, LogCommand.entryKey(key), headers()));
         RpcClient client = node.client();
         Optional<SigningClient> local = signing.client(client, terminal);
         Appended result;
         try {
-            result = adviceIfInterrupted().during(() -> append(client, local, data));
+            result = adviceIfInterrupted().during(() -> append(client, local, entry));
         } catch (OperatorException e) {
             throw e.isInDoubt() ? OperatorException.failure(e.getMessage() + ": " + howToRepeat(), e) : e;
         }
@@ -150,7 +170,12 @@ final class LogAppendCommand implements Callable<Integer> {
             throw OperatorException.usage(
                     "--lines reads --data-file or standard input, and cannot be combined with DATA or --if-index");
         }
-        LineSource source = LineSource.open(file.orElse(DataStreams.STANDARD_INPUT), terminal, usedId);
+        LineSource source = LineSource.open(
+                file.orElse(DataStreams.STANDARD_INPUT),
+                terminal,
+                new InputLines.Labels(usedId, Optional.empty(), LogCommand.entryKey(key), headers()),
+                id.isEmpty());
+        usedId = source.idPrefix();
         RpcClient client = node.client();
         Optional<SigningClient> local = signing.client(client, terminal);
         String name = LogCommand.fullName(log, client, local);
@@ -166,19 +191,30 @@ final class LogAppendCommand implements Callable<Integer> {
         return entries -> client.typedSeries("log.appendBatch", typed -> batches.appendFirst(entries));
     }
 
+    private List<EntryHeader> headers() {
+        return headers.stream()
+                .map(text -> {
+                    int sign = text.indexOf('=');
+                    if (sign < 1) {
+                        throw OperatorException.usage("--header: expected NAME=VALUE, not " + Quoted.of(text));
+                    }
+                    return EntryHeader.of(text.substring(0, sign), text.substring(sign + 1));
+                })
+                .toList();
+    }
+
     private AppendConditions conditions() {
         return new AppendConditions(ifRevision, ifExists);
     }
 
-    private Appended append(RpcClient client, Optional<SigningClient> local, Bytes data) throws InterruptedException {
+    private Appended append(RpcClient client, Optional<SigningClient> local, NewEntry entry)
+            throws InterruptedException {
         if (local.isEmpty()) {
             return client.typed(
                     "log.append",
-                    typed -> new LogClient(typed, Optional.empty())
-                            .append(log, data, Optional.of(usedId), ifIndex, conditions()));
+                    typed -> new LogClient(typed, Optional.empty()).append(log, entry, ifIndex, conditions()));
         }
-        return appender(local.get(), LogCommand.fullName(log, client, local))
-                .append(OperatorException.check("", () -> new NewEntry(usedId, data)), ifIndex);
+        return appender(local.get(), LogCommand.fullName(log, client, local)).append(entry, ifIndex);
     }
 
     private LocalAppender appender(SigningClient local, String name) throws InterruptedException {
@@ -192,7 +228,8 @@ final class LogAppendCommand implements Callable<Integer> {
 
     private String howToRepeat() {
         return "to append nothing twice, repeat the command with "
-                + (id.isPresent() ? "the same --id" : "--id " + usedId);
+                + (id.isPresent() ? "the same --id" : "--id " + usedId)
+                + (ProducerNames.isTemporary(usedId) ? " within 12 hours" : "");
     }
 
     static String describe(Appended result) {

@@ -6,6 +6,7 @@ import io.quorate.apps.log.client.LogAnswers.ListedLog;
 import io.quorate.apps.log.client.LogAnswers.LogDetails;
 import io.quorate.apps.log.client.LogAnswers.LogList;
 import io.quorate.apps.log.client.LogClient;
+import io.quorate.chain.module.Encoding;
 import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientOptions;
@@ -15,8 +16,10 @@ import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
+import io.quorate.modules.log.BatchCalls;
 import io.quorate.modules.log.LogNames;
 import io.quorate.node.errors.OperatorException;
+import io.quorate.protocol.types.Bytes;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -56,6 +59,7 @@ record LogCommand(Terminal terminal) implements CommandGroup {
                 "  quorate log read @shared --from 100 --limit 10",
                 "  quorate log read @shared --last 20",
                 "  quorate log read @shared --since 2h",
+                "  quorate log read shipments --entry-key S-17",
                 "  quorate log read @shared --id shipped-17 --writer acme",
                 "  quorate log read acme/images --index 7 --chain genesis.json > image.png"
             })
@@ -172,8 +176,8 @@ record LogCommand(Terminal terminal) implements CommandGroup {
             description =
                     "%nIn a log with a retention time, any writer can delete the entries that are older than that. An own log"
                             + " without one needs an operator key of its member. Deleted entries stay in old blocks until"
-                            + " those are pruned. Receipts of deleted entries stay valid. The command deletes nothing if your member's"
-                            + " storage budget would not last, and says how far it has come if it ends early.%n",
+                            + " those are pruned. Receipts of deleted entries stay valid. The command says how far it has come if it ends early."
+                            + " Before version 3 of the module, it deletes nothing if your member's storage budget would not last.%n",
             footer = {"", "Example:", "  quorate log trim orders --before 1000"})
     int trim(
             @Parameters(paramLabel = "LOG", description = LOG) String log,
@@ -215,5 +219,15 @@ record LogCommand(Terminal terminal) implements CommandGroup {
         if (value < 1) {
             throw OperatorException.usage(option + " must be at least 1");
         }
+    }
+
+    static Optional<Bytes> entryKey(Optional<String> text) {
+        return OperatorException.check(
+                "--entry-key: ",
+                () -> text.map(given -> {
+                    Bytes key = Bytes.of(Encoding.utf8(given));
+                    BatchCalls.requireKey(key.length());
+                    return key;
+                }));
     }
 }

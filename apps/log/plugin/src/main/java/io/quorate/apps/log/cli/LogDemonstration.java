@@ -13,7 +13,7 @@ import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.QuorateClient;
 import io.quorate.modules.log.LogAccess;
 import io.quorate.modules.log.LogModule;
-import io.quorate.modules.log.LogModuleV2;
+import io.quorate.modules.log.LogModuleV3;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Genesis;
@@ -60,13 +60,7 @@ final class LogDemonstration implements Demonstration {
         return genesis.modules().stream()
                 .filter(module ->
                         module.name().equals(LogModule.NAME) && module.jar().isEmpty())
-                .flatMap(module ->
-                        LogAccess.find(
-                                LogModuleV2.SCHEMA
-                                        .decodeSettings(module.settings())
-                                        .getSharedList(),
-                                LOG)
-                                .stream())
+                .flatMap(module -> LogAccess.find(LogModuleV3.settingsOf(module).getSharedList(), LOG).stream())
                 .anyMatch(log -> log.getMembersList().containsAll(members));
     }
 

@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,9 +35,9 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate log export}. */
 @Command(
         name = "export",
-        header = "Write a whole log with its proofs into one file, to check with quorate verify.",
+        header = "Write a log with its proofs into one file, to check with quorate verify.",
         description =
-                "%nThe file has all entries that the log has when the command begins. Whoever has the genesis file can"
+                "%nThe file has all entries that the log has when the command begins, or those from --from to --to. Whoever has the genesis file can"
                         + " verify it offline. A terminal shows the progress and the time left.%n",
         sortOptions = false,
         footer = {
@@ -54,6 +55,12 @@ final class LogExportCommand implements Callable<Integer> {
     @Option(names = "--out", required = true, paramLabel = "FILE", description = "The new file.")
     private Path out = Path.of("");
 
+    @Option(names = "--from", paramLabel = "INDEX", description = "The first entry. Default: the oldest.")
+    private Optional<Long> first = Optional.empty();
+
+    @Option(names = "--to", paramLabel = "INDEX", description = "The last entry. Default: the newest.")
+    private Optional<Long> last = Optional.empty();
+
     @Mixin
     private final TrustedOption trusted = new TrustedOption();
 
@@ -69,6 +76,10 @@ final class LogExportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        first.ifPresent(index -> LogCommand.requirePositive("--from", index));
+        if (last.isPresent() && last.get() < first.orElse(1L)) {
+            throw OperatorException.usage("--to must be at least " + first.orElse(1L));
+        }
         Optional<TrustedBlock> from = trusted.block();
         RpcClient client = consistency.forRead(node.client());
         WholeLog written;
@@ -84,6 +95,7 @@ final class LogExportCommand implements Callable<Integer> {
         }
         terminal.print("wrote " + written.describe() + " to " + out + ": check it with quorate verify " + out
                 + " --chain GENESIS --log " + written.name()
+                + (written.isWhole() ? "" : " --from " + written.first() + " --to " + written.last())
                 + from.map(block -> " --trusted " + block).orElse(""));
         return 0;
     }
@@ -94,11 +106,20 @@ final class LogExportCommand implements Callable<Integer> {
         client.connection().stayOnChain();
         String name = LogCommand.fullName(log, client, Optional.empty());
         PageSize pages = new PageSize(AboutLog.MAX_ENTRIES, client.connection().timeout());
+        // With --to alone, the first receipt has one entry, since the oldest index is not known yet.
         Receipt receipt = client.typedSeries(
                 "chain.receipt",
                 typed -> pages.read(
-                        Long.MAX_VALUE, limit -> typed.receipt(new AboutLog(name, Optional.empty(), limit), from)));
-        WholeLog whole = new WholeLog(LogRange.of(receipt.claim()).orElseThrow());
+                        first.isEmpty() && last.isPresent() ? 1 : leftFrom(first.orElse(1L)),
+                        limit -> typed.receipt(new AboutLog(name, first, limit), from)));
+        LogRange range = LogRange.of(receipt.claim()).orElseThrow();
+        for (long index : Stream.concat(first.stream(), last.stream()).toList()) {
+            if (index < range.oldest() || index > range.newest()) {
+                throw OperatorException.failure(
+                        "nothing was written: " + name + " has no entry " + index + ": see quorate log show " + name);
+            }
+        }
+        WholeLog whole = new WholeLog(range, first, last);
         while (true) {
             try {
                 whole.add(LogRange.of(receipt.claim()).orElseThrow());
@@ -114,11 +135,16 @@ final class LogExportCommand implements Callable<Integer> {
         }
     }
 
-    private static Receipt next(QuorateClient client, WholeLog whole, PageSize pages, Optional<Height> from)
+    private long leftFrom(long index) {
+        return last.map(end -> end - index + 1).orElse(Long.MAX_VALUE);
+    }
+
+    private Receipt next(QuorateClient client, WholeLog whole, PageSize pages, Optional<Height> from)
             throws RpcErrorException, IOException, InterruptedException {
         try {
             return pages.read(
-                    Long.MAX_VALUE, limit -> client.receipt(new AboutLog(whole.name(), whole.last() + 1, limit), from));
+                    leftFrom(whole.last() + 1),
+                    limit -> client.receipt(new AboutLog(whole.name(), whole.last() + 1, limit), from));
         } catch (RpcErrorException e) {
             if (e.data("oldest").isEmpty()) {
                 throw e;

@@ -23,7 +23,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.UnprovenException;
 import io.quorate.client.VerifyingReader;
-import io.quorate.modules.log.LogCalls;
+import io.quorate.modules.log.BatchCalls;
 import io.quorate.modules.log.LogNames;
 import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
@@ -56,6 +56,12 @@ final class LogReading {
     @Option(names = "--limit", paramLabel = "N", description = "Stop after this many entries.")
     private Optional<Long> limit = Optional.empty();
 
+    @Option(
+            names = "--entry-key",
+            paramLabel = "KEY",
+            description = "Print only the entries with this key. Each can be verified, but not that none is left out.")
+    private Optional<String> key = Optional.empty();
+
     @Mixin
     private final VerifiedReadOptions verification = new VerifiedReadOptions();
 
@@ -71,7 +77,7 @@ final class LogReading {
     /** Prints the entry that a member, by default the node's, has appended with an id. */
     void printOne(String id, Optional<String> member, Terminal terminal) throws InterruptedException {
         requireNoRange("--id");
-        var _ = OperatorException.check("--id: ", () -> LogCalls.requireId(id));
+        var _ = OperatorException.check("--id: ", () -> BatchCalls.requireId(id));
         RpcClient client = node.client();
         if (verification.trust().isPresent() && member.isEmpty()) {
             throw OperatorException.usage("to verify the entry of an --id, name its writer with --writer");
@@ -81,9 +87,9 @@ final class LogReading {
     }
 
     private void requireNoRange(String option) {
-        if (start.isGiven() || limit.isPresent()) {
+        if (start.isGiven() || limit.isPresent() || key.isPresent()) {
             throw OperatorException.usage(
-                    option + " cannot be combined with --from, --after, --last, --since or --limit");
+                    option + " cannot be combined with --from, --after, --last, --since, --limit or --entry-key");
         }
     }
 
@@ -164,6 +170,9 @@ final class LogReading {
     /** Checks the options, and reads the log's full name, its bounds, and the entry at an index if there is one. */
     private EntryPage begin(RpcClient client, long index, Terminal terminal) throws InterruptedException {
         start.check();
+        if (LogCommand.entryKey(key).isPresent() && start.countsFromEnd()) {
+            throw OperatorException.usage("--entry-key cannot be combined with --last: use --since or --from");
+        }
         limit.ifPresent(given -> LogCommand.requirePositive("--limit", given));
         trust = verification.trust();
         if (trust.isPresent()) {
@@ -182,12 +191,13 @@ final class LogReading {
 
     private LogCursor findStart(RpcClient client, EntryPage bounds) throws InterruptedException {
         return new LogCursor(
-                log,
-                client.typedSeries(method(), typed -> start.position(laterReader(typed), bounds)),
-                !start.isExact(),
-                new PageSize(
-                        trust.isPresent() ? AboutLog.MAX_ENTRIES : LogAnswers.MAX_PAGE,
-                        client.connection().timeout()));
+                        log,
+                        client.typedSeries(method(), typed -> start.position(laterReader(typed), bounds)),
+                        !start.isExact(),
+                        new PageSize(
+                                trust.isPresent() ? AboutLog.MAX_ENTRIES : LogAnswers.MAX_PAGE,
+                                client.connection().timeout()))
+                .selecting(LogCommand.entryKey(key));
     }
 
     private void print(EntryPage page, Terminal terminal) {

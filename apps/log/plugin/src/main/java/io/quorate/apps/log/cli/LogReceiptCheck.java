@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         description =
                 "A genuine receipt may be of any log, so name the entries that you expect with --log, --from and --to."
-                        + " For a file of quorate log export, the command prints each entry once it is proven, and the verdict last.%n",
+                        + " For a file of quorate log export, the command prints each entry once it is proven, and the verdict last. The export of a part of a log needs --from and --to.%n",
         footer = "  quorate verify orders.export --chain genesis.json --log acme/orders --from 1")
 final class LogReceiptCheck implements ReceiptCheck {
     private static final Columns ENTRY = new Columns("%6d  %-24s  %-12s %s");
@@ -75,7 +75,7 @@ final class LogReceiptCheck implements ReceiptCheck {
         file.mark(1 << 10);
         DataInputStream in = new DataInputStream(file);
         if (ExportFile.begins(in)) {
-            return OptionalInt.of(new ExportCheck(trusted, report, this::unmetDemand).run(in));
+            return OptionalInt.of(new ExportCheck(trusted, report, this::unmetDemand, from, to).run(in));
         }
         file.reset();
         return OptionalInt.empty();
@@ -130,13 +130,13 @@ final class LogReceiptCheck implements ReceiptCheck {
 
     @Override
     public void print(Outcome.Proven proven, Terminal terminal) {
-        LogRange.of(proven.claim())
+        LogRange.selection(proven.claim())
                 .ifPresent(range -> terminal.print(range.entries().stream().map(LogReceiptCheck::line)));
     }
 
     @Override
     public void describe(Outcome.Proven proven, ObjectNode result) {
-        LogRange.of(proven.claim())
+        LogRange.selection(proven.claim())
                 .ifPresent(range -> result.put("log", range.log())
                         .put("oldest", range.oldest())
                         .put("newest", range.newest())

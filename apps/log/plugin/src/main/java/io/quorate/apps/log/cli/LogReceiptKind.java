@@ -7,7 +7,7 @@ import io.quorate.apps.log.client.LogRange;
 import io.quorate.cli.audit.ReceiptKind;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.About;
-import io.quorate.modules.log.LogCalls;
+import io.quorate.modules.log.BatchCalls;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Receipt;
 import java.util.Optional;
@@ -60,7 +60,7 @@ final class LogReceiptKind implements ReceiptKind {
             throw OperatorException.usage(id.isPresent() ? "--to requires --from" : "--writer requires --id");
         }
         if (id.isPresent()) {
-            var _ = OperatorException.check("--id: ", () -> id.map(LogCalls::requireId));
+            var _ = OperatorException.check("--id: ", () -> id.map(BatchCalls::requireId));
             return new AboutLog(log.get(), Optional.empty(), 1); // only the node knows the index
         }
         long first = from.orElseThrow();

@@ -17,9 +17,10 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.log.LogAccess;
 import io.quorate.modules.log.LogModule;
 import io.quorate.modules.log.LogModuleV2;
+import io.quorate.modules.log.LogModuleV3;
 import io.quorate.modules.log.LogNames;
 import io.quorate.modules.proto.LogProto.SharedLog;
-import io.quorate.modules.proto.LogV2Proto.Settings;
+import io.quorate.modules.proto.LogV3Proto.Settings;
 import io.quorate.node.errors.OperatorException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -129,7 +130,7 @@ final class LogShareCommand implements Callable<Integer> {
             }
         }
         if (retention.equals(Optional.of("none"))) {
-            throw OperatorException.usage("--retention: the terms of an own log need a time, of up to 36500d");
+            throw OperatorException.usage("--retention: the terms of an own log need a time, of up to 99y");
         }
         Optional<List<String>> writers = Optional.of(members).filter(given -> close || !given.isEmpty());
         new OwnLogChange(log, writers, retention.map(LogShareCommand::millis), expire).apply(proposal.node(), terminal);
@@ -176,9 +177,17 @@ final class LogShareCommand implements Callable<Integer> {
     }
 
     private static Optional<Settings> settings(List<ModuleLine> modules) {
-        return module(modules).map(module -> (Settings) OperatorException.check(
-                "the node's settings of the module log: ",
-                () -> ProtoJson.parseSettings(LogModuleV2.SCHEMA, RpcClient.required(module.settings()))));
+        // The earlier versions refuse the fields that version 3 has added, even with their defaults.
+        return module(modules)
+                .map(module -> OperatorException.check(
+                        "the node's settings of the module log: ",
+                        () -> Encoding.decodeStrictly(
+                                Settings.getDefaultInstance(),
+                                Encoding.embed(ProtoJson.parseSettings(
+                                        module.version() < LogModuleV3.SCHEMA.version()
+                                                ? LogModuleV2.SCHEMA
+                                                : LogModuleV3.SCHEMA,
+                                        RpcClient.required(module.settings()))))));
     }
 
     private Settings changed(Settings before, SharedLog inForce) {

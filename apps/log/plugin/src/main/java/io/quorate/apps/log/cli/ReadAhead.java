@@ -1,7 +1,7 @@
 package io.quorate.apps.log.cli;
 
 import io.quorate.apps.log.cli.InputLines.Line;
-import io.quorate.apps.log.client.LogAnswers;
+import io.quorate.apps.log.client.BatchAppender;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The lines that were read and have no outcome yet. A thread of its own reads about as many as one call can carry, because nothing can
+ * The lines that were read and have no outcome yet. A thread of its own reads about as many as can be under way, because nothing can
  * interrupt a read of standard input. Thread-safe.
  */
 final class ReadAhead {
-    private static final int MAX_BYTES = 512 << 10;
+    private static final int MAX_BYTES = 3 << 20;
 
     private final Deque<Line> lines = new ArrayDeque<>();
     private int bytes;
@@ -48,7 +48,7 @@ final class ReadAhead {
     }
 
     private synchronized boolean awaitRoom() throws InterruptedException {
-        while (!isStopped && (lines.size() >= LogAnswers.MAX_BATCH || bytes >= MAX_BYTES)) {
+        while (!isStopped && (lines.size() >= BatchAppender.MAX_ENTRIES || bytes >= MAX_BYTES)) {
             wait();
         }
         return !isStopped;

@@ -48,6 +48,10 @@ final class StartOptions {
         return from.isPresent() || after.isPresent();
     }
 
+    boolean countsFromEnd() {
+        return last.isPresent();
+    }
+
     private long count() {
         return Stream.of(from, after, last, since).filter(Optional::isPresent).count();
     }

@@ -4,6 +4,7 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
 import io.quorate.api.rpc.MemberAnswers.MemberDetails;
 import io.quorate.api.rpc.MemberAnswers.Storage;
+import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.LogAnswers.EntryPage;
 import io.quorate.apps.log.client.LogAnswers.ListedLog;
 import io.quorate.apps.log.client.LogClient;
@@ -21,7 +22,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Estimates what a trim spends of a member's storage budget (ledger.md, Storage budget). A trim that uses it up does not only end
+ * Estimates what a trim before version 3 spends of a member's storage budget (ledger.md, Storage budget). A trim that uses it up does not only end
  * half-way, but also stops all other writes of the member.
  */
 record TrimBudget(RpcClient client, String member, String log, long before) {
@@ -56,8 +57,10 @@ record TrimBudget(RpcClient client, String member, String log, long before) {
     private Optional<String> problem(QuorateClient node, Storage storage)
             throws RpcErrorException, IOException, InterruptedException {
         LogClient logs = new LogClient(node, Optional.empty());
-        ListedLog terms = logs.get(log).log();
-        if (terms.oldest() > terms.newest()
+        LogAnswers.LogDetails details = logs.get(log);
+        ListedLog terms = details.log();
+        if (details.hasBatches()
+                || terms.oldest() > terms.newest()
                 || (LogNames.isShared(log) && terms.retentionMillis().isEmpty())) {
             return Optional.empty(); // the chain has the answer
         }

@@ -101,10 +101,7 @@ final class Trimming {
         part.ifPresent(done -> output.printed(Json.of(done).put("inDoubt", isInDoubt), terminal));
         return part.map(done -> "the command has " + describe(done))
                         .orElse("no entry of " + log + " is known to be deleted")
-                + (isInDoubt
-                        ? ", but its last transaction may delete up to " + TrimBudget.ENTRIES_PER_CALL
-                                + (part.isPresent() ? " more" : "")
-                        : "")
+                + (isInDoubt ? ", but its last transaction may delete " + (part.isPresent() ? "more" : "some") : "")
                 + ": repeat it to delete the rest before index " + before;
     }
 

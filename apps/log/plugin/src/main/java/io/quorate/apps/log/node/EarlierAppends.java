@@ -1,22 +1,30 @@
 package io.quorate.apps.log.node;
 
-import com.google.protobuf.ByteString;
 import io.quorate.apps.log.client.LogAnswers.Appended;
+import io.quorate.chain.builtin.SideScanner;
 import io.quorate.chain.members.Members;
-import io.quorate.chain.module.StateReader;
+import io.quorate.chain.store.SideKeys;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.log.LogTables;
+import io.quorate.modules.log.EntryContent;
+import io.quorate.modules.log.HashedEntry;
+import io.quorate.modules.log.LogEntries;
+import io.quorate.modules.log.ProducerNames;
+import io.quorate.modules.log.Producers;
+import io.quorate.modules.proto.LogV3Proto.NewEntry;
+import io.quorate.modules.proto.LogV3Proto.Numbering;
+import io.quorate.modules.proto.LogV3Proto.Producer;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateSnapshot;
-import io.quorate.protocol.types.Bytes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Gatherers;
 
-/** What a node's state says about the ids that a signer's member has used in a log (log.md, Append). */
+/** What a node's newest state says about the ids and numbers that a signer's member has used in a log (log.md, Append). */
 final class EarlierAppends {
     private final BlockStore blocks;
-    private final StateReader state;
     private final String log;
 
     /** Empty for a key that the chain would refuse. */
@@ -24,7 +32,6 @@ final class EarlierAppends {
 
     EarlierAppends(BlockStore blocks, String log, Signer signer) {
         this.blocks = blocks;
-        this.state = new TableReader(blocks.state());
         this.log = log;
         this.member = new Members(blocks.state())
                 .sender(signer.publicKey().address())
@@ -32,31 +39,92 @@ final class EarlierAppends {
                 .map(key -> key.member().getName());
     }
 
-    /** The index of the entry with this id and data. A deleted one does not count, since clients prove it by a transaction. */
-    Optional<Long> find(String id, Bytes data) {
-        return indexOf(id)
-                .filter(index -> LogTables.entry(state, log, index)
-                        .filter(entry -> entry.getData().equals(ByteString.copyFrom(data.toBytes())))
-                        .isPresent());
+    /**
+     * How many of the first entries to send: up to one that the log has, or through one whose id has other content. A deleted entry is sent,
+     * since clients prove it by a transaction.
+     */
+    int countToSend(List<NewEntry> entries) {
+        return member.map(name -> blocks.read(state -> {
+                    LogEntries stored = new LogEntries(new TableReader(state), log);
+                    for (int at = 0; at < entries.size(); at++) {
+                        NewEntry entry = entries.get(at);
+                        Optional<LogEntries.Use> use =
+                                entry.getId().isEmpty() ? Optional.empty() : stored.useOf(name, entry.getId());
+                        if (use.isPresent() && !use.get().matches(entry)) {
+                            return at + 1;
+                        }
+                        if (use.isPresent()
+                                ? use.get().index() >= stored.head().getOldest()
+                                : hasUsedNumber(state, name, entry)) {
+                            return at;
+                        }
+                    }
+                    return entries.size();
+                }))
+                .orElse(entries.size());
     }
 
-    /** Whether the id was used with other data. */
-    boolean conflicts(String id, Bytes data) {
-        return indexOf(id)
-                .filter(index -> !LogTables.hasData(state, log, index, ByteString.copyFrom(data.toBytes())))
+    private boolean hasUsedNumber(ReadableState state, String name, NewEntry entry) {
+        return ProducerNames.parseId(entry.getId())
+                .filter(named -> Producers.find(new TableReader(state), log, name, named.producer())
+                        .map(row -> row.getLast() >= named.sequence())
+                        // The entries of a temporary producer outlast its row.
+                        .orElse(true))
                 .isPresent();
     }
 
-    /** The outcomes of entries that {@link #find} has found. */
-    List<Appended> repeated(List<Long> indexes) {
-        try (StateSnapshot now = blocks.snapshot()) {
-            return indexes.stream()
-                    .map(index -> Appended.found(log, index, now.height()))
-                    .toList();
-        }
+    /** The outcomes of the first entries whose ids the log has. Unless a producer has appended it, one with other content is left to the chain. */
+    List<Appended> ofIds(List<NewEntry> entries) {
+        return outcomes(entries, (stored, indexes, name, at) -> {
+            NewEntry entry = entries.get(at);
+            return stored.indexOf(indexes, name, entry.getId())
+                    .flatMap(stored::get)
+                    .filter(found ->
+                            !found.entry().getProducer().isEmpty() || EntryContent.matches(found.entry(), entry));
+        });
     }
 
-    private Optional<Long> indexOf(String id) {
-        return member.flatMap(name -> LogTables.indexOf(state, log, name, id));
+    /** The number that a batch's producer has reached, unless its session is another. */
+    Optional<Long> lastOf(Numbering numbering) {
+        return member.flatMap(
+                        name -> Producers.find(new TableReader(blocks.state()), log, name, numbering.getProducer()))
+                .filter(row -> row.getSession().equals(numbering.getSession()))
+                .map(Producer::getLast);
+    }
+
+    /** The outcomes of the first entries whose numbers the log has. */
+    List<Appended> ofNumbers(Numbering numbering, List<NewEntry> entries) {
+        List<Long> sequences = entries.stream()
+                .gather(Gatherers.scan(numbering::getPrevious, (last, entry) -> last + 1 + entry.getGap()))
+                .toList();
+        return outcomes(
+                entries,
+                (stored, indexes, name, at) ->
+                        stored.ofProducer(indexes, name, numbering.getProducer(), sequences.get(at)));
+    }
+
+    private interface Search {
+        Optional<HashedEntry> find(LogEntries stored, SideScanner indexes, String member, int position);
+    }
+
+    private List<Appended> outcomes(List<NewEntry> entries, Search search) {
+        List<Appended> outcomes = new ArrayList<>();
+        try (StateSnapshot state = blocks.snapshot()) {
+            LogEntries stored = new LogEntries(new TableReader(state), log);
+            while (member.isPresent()
+                    && outcomes.size() < entries.size()
+                    && (outcomes.isEmpty() || outcomes.getLast().index().isPresent())) {
+                Optional<HashedEntry> found =
+                        search.find(stored, SideKeys.scanner(state), member.get(), outcomes.size());
+                if (found.isEmpty()) {
+                    break;
+                }
+                outcomes.add(
+                        EntryContent.matches(found.get().entry(), entries.get(outcomes.size()))
+                                ? Appended.found(log, found.get().index(), state.height())
+                                : Appended.conflicting(log, found.get().index(), state.height()));
+            }
+        }
+        return outcomes;
     }
 }

@@ -8,12 +8,14 @@ import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.store.TableReader;
+import io.quorate.modules.log.HashedEntry;
+import io.quorate.modules.log.LogEntries;
 import io.quorate.modules.log.LogModule;
-import io.quorate.modules.log.LogModuleV2;
+import io.quorate.modules.log.LogModuleV3;
 import io.quorate.modules.log.LogNames;
-import io.quorate.modules.log.LogTables;
 import io.quorate.modules.proto.LogProto.Entry;
 import io.quorate.modules.proto.LogProto.Log;
+import io.quorate.modules.proto.LogV3Proto;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
@@ -44,7 +46,9 @@ record LogLocateMethod(StateReads reads, LogLookup logs) {
         String name = logs.of(call.caller()).fullName(log);
         return reads.read(options, call.caller(), (state, asOf) -> {
             Log head = logs.readable(state, name, Optional.of(index));
-            Entry entry = LogTables.entry(new TableReader(state), name, index)
+            Entry entry = new LogEntries(new TableReader(state), name)
+                    .get(index)
+                    .map(HashedEntry::entry)
                     .orElseThrow(() -> RpcException.notFound(name + " ends at index " + head.getNewest()));
             Height height = new Height(entry.getHeight());
             boolean isOfThisChain =
@@ -77,15 +81,22 @@ record LogLocateMethod(StateReads reads, LogLookup logs) {
         return Optional.empty();
     }
 
-    /** The messages of version 2 also read those of version 1. */
-    private static boolean appends(byte[] operation, byte[] result, String log, long index) {
-        return Operation.isFor(LogModule.NAME, operation)
-                && Result.decode(LogModuleV2.SCHEMA.result(), result).getAppended() == index
-                && Encoding.decode(
-                                LogModuleV2.SCHEMA.call(),
-                                Operation.envelope(operation).getCall().toByteArray())
-                        .getAppend()
-                        .getLog()
-                        .equals(log);
+    /** The messages of version 3 also read those of the earlier ones. */
+    private static boolean appends(byte[] operation, byte[] encoded, String log, long index) {
+        if (!Operation.isFor(LogModule.NAME, operation)) {
+            return false;
+        }
+        LogV3Proto.Result result = Result.decode(LogModuleV3.SCHEMA.result(), encoded);
+        LogV3Proto.Placed placed = result.getPlaced();
+        if (result.getAppended() != index
+                && (index < placed.getFirst()
+                        || index >= placed.getFirst() + placed.getCount() - placed.getRepeatedCount())) {
+            return false;
+        }
+        LogV3Proto.Call call = Encoding.decode(
+                LogModuleV3.SCHEMA.call(),
+                Operation.envelope(operation).getCall().toByteArray());
+        return log.equals(
+                call.hasBatch() ? call.getBatch().getLog() : call.getAppend().getLog());
     }
 }

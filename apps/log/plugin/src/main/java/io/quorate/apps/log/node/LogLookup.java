@@ -13,10 +13,11 @@ import io.quorate.modules.log.LogFailures;
 import io.quorate.modules.log.LogFailuresV2;
 import io.quorate.modules.log.LogModule;
 import io.quorate.modules.log.LogModuleV2;
+import io.quorate.modules.log.LogModuleV3;
 import io.quorate.modules.log.LogNames;
 import io.quorate.modules.log.LogTables;
 import io.quorate.modules.proto.LogProto.Log;
-import io.quorate.modules.proto.LogV2Proto.Settings;
+import io.quorate.modules.proto.LogV3Proto.Settings;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcError;
@@ -68,9 +69,19 @@ record LogLookup(NodeService node, CallerNames names) {
         }
     }
 
-    /** The settings of either version. */
+    static boolean hasBatches(ModuleSpec module) {
+        return module.version() >= LogModuleV3.SCHEMA.version();
+    }
+
+    static RpcException noBatches() {
+        return RpcError.of(ErrorCode.NOT_FOUND, LogAnswers.NO_BATCHES)
+                .with("code", "OLD_LOG_MODULE")
+                .asException();
+    }
+
+    /** The settings of any version. */
     static Settings settings(ModuleSpec module) {
-        return LogModuleV2.SCHEMA.decodeSettings(module.settings());
+        return LogModuleV3.settingsOf(module);
     }
 
     /**

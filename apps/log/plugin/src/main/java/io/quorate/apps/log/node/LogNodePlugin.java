@@ -4,7 +4,7 @@ import io.quorate.chain.module.StateReader;
 import io.quorate.modules.log.LogModule;
 import io.quorate.modules.log.LogTables;
 import io.quorate.modules.proto.LogProto.Usage;
-import io.quorate.modules.proto.LogV2Proto.Settings;
+import io.quorate.modules.proto.LogV3Proto.Settings;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.dashboard.DashboardPart;
 import io.quorate.node.rpc.methods.CallerNames;
@@ -13,6 +13,7 @@ import io.quorate.node.rpc.plugin.NodePlugin;
 import io.quorate.node.rpc.plugin.Quota;
 import io.quorate.node.runtime.Node;
 import io.quorate.protocol.types.ModuleSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,7 +27,8 @@ public final class LogNodePlugin implements NodePlugin {
         LogLookup logs = new LogLookup(
                 rpc.node(), new CallerNames(rpc.node(), rpc.keys().operator().publicKey()));
         rpc.addMethods(
-                new LogWriteMethods(rpc, logs, metrics),
+                new LogAppendMethods(rpc, logs, metrics),
+                new LogWriteMethods(rpc, logs),
                 new LogReadMethods(rpc.reads(), logs),
                 new LogLocateMethod(rpc.reads(), logs),
                 new AttestationMethods(rpc, logs, ConcurrentHashMap.newKeySet()));
@@ -59,8 +61,17 @@ public final class LogNodePlugin implements NodePlugin {
         }
         Settings limits = LogLookup.settings(module);
         Usage used = state.getOrDefault(LogTables.USAGE, member);
-        return List.of(
+        List<Quota> quotas = new ArrayList<>(List.of(
                 new Quota("maxBytes", "bytes", used.getBytes(), limits.getMaxBytes(), "trim logs"),
-                new Quota("maxLogs", "logs", used.getLogs(), limits.getMaxLogs(), "append to existing logs"));
+                new Quota("maxLogs", "logs", used.getLogs(), limits.getMaxLogs(), "append to existing logs")));
+        if (LogLookup.hasBatches(module)) {
+            quotas.add(new Quota(
+                    "maxProducers",
+                    "producers",
+                    used.getProducers(),
+                    limits.getMaxProducers(),
+                    "keep clients open for longer"));
+        }
+        return quotas;
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.AsOf;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.apps.log.client.AboutLog;
 import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.LogAnswers.EntryPage;
 import io.quorate.apps.log.client.LogAnswers.FoundEntry;
@@ -14,18 +15,20 @@ import io.quorate.apps.log.client.LogAnswers.LogList;
 import io.quorate.apps.log.client.LogEntry;
 import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.Names;
+import io.quorate.chain.store.SideKeys;
 import io.quorate.chain.store.TableKeys;
 import io.quorate.chain.store.TableReader;
+import io.quorate.modules.log.BatchCalls;
+import io.quorate.modules.log.HashedEntry;
 import io.quorate.modules.log.LogAccess;
-import io.quorate.modules.log.LogCalls;
+import io.quorate.modules.log.LogEntries;
 import io.quorate.modules.log.LogNames;
 import io.quorate.modules.log.LogTables;
 import io.quorate.modules.log.LogTerms;
-import io.quorate.modules.proto.LogProto.Entry;
 import io.quorate.modules.proto.LogProto.Log;
 import io.quorate.modules.proto.LogProto.SharedLog;
-import io.quorate.modules.proto.LogV2Proto.Settings;
 import io.quorate.modules.proto.LogV2Proto.Terms;
+import io.quorate.modules.proto.LogV3Proto.Settings;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
@@ -36,6 +39,7 @@ import io.quorate.node.rpc.methods.StateReads;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.ModuleSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +54,7 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
     private static final int PAGE_BYTES = 128 << 10;
 
     /** More than a row of the table of logs takes with its key. */
-    private static final int MAX_ROW_BYTES = 256;
+    private static final int MAX_ROW_BYTES = 512;
 
     @RpcFunction(
             value = "log.read",
@@ -68,9 +72,14 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
                     @Values(min = 0, max = LogAnswers.MAX_WAIT_MILLIS, fallback = "0")
                     int waitMillis,
             ReadOptions options,
+            @Doc(
+                            "return only the entries with this key. The wait then ends with any new entry, and next is after those that were passed over")
+                    Optional<String> entryKey,
+            @Doc(EntryParameters.KEY_HEX) Optional<Bytes> entryKeyHex,
             Arguments call)
             throws RpcException {
         String name = logs.of(call.caller()).fullName(log);
+        Optional<Bytes> key = EntryParameters.key("", entryKey, entryKeyHex);
         return reads.poll(
                 height -> hasAnswer(name, from),
                 Duration.ofMillis(waitMillis),
@@ -79,14 +88,18 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
                 (state, asOf) -> {
                     Log head = logs.readable(state, name, from);
                     long first = from.orElse(head.getOldest());
-                    List<Entry> rows = LogTables.page(new TableReader(state), name, first, limit, PAGE_BYTES);
-                    Optional<ByteString> previous = rows.isEmpty()
-                            ? Optional.of(head.getHash()).filter(hash -> head.getNewest() == first - 1)
-                            : Optional.of(rows.getFirst().getPreviousHash());
+                    List<HashedEntry> rows = new AboutLog(name, from, limit, key)
+                            .read(new LogEntries(new TableReader(state), name), state, PAGE_BYTES);
+                    Optional<ByteString> previous = (rows.isEmpty()
+                                    ? Optional.of(head.getHash()).filter(hash -> head.getNewest() == first - 1)
+                                    : Optional.of(rows.getFirst().entry().getPreviousHash()))
+                            .filter(_ -> key.isEmpty());
                     return new EntryPage(
                             name,
                             rows.stream().map(LogEntry::of).toList(),
-                            first + rows.size(),
+                            rows.isEmpty()
+                                    ? Math.max(first, head.getNewest() + 1)
+                                    : rows.getLast().index() + 1,
                             head.getOldest(),
                             head.getNewest(),
                             previous.map(hash -> Bytes.of(hash.toByteArray())),
@@ -120,13 +133,14 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
             Arguments call)
             throws RpcException {
         String name = logs.of(call.caller()).fullName(log);
-        var _ = Arguments.valid("id", () -> LogCalls.requireId(id));
+        var _ = Arguments.valid("id", () -> BatchCalls.requireId(id));
         String writer = member.or(logs.of(call.caller()).names()::member)
                 .orElseThrow(() -> Arguments.invalid("member", "is required, because this node has no member"));
         var _ = Arguments.valid("member", () -> Identifiers.require("the name of a member", writer));
         return reads.read(options, call.caller(), (state, asOf) -> {
             logs.readable(state, name, Optional.empty());
-            Optional<Long> index = LogTables.indexOf(new TableReader(state), name, writer, id);
+            Optional<Long> index =
+                    new LogEntries(new TableReader(state), name).indexOf(SideKeys.scanner(state), writer, id);
             if (index.isEmpty()) {
                 LogLookup.requireMember(state, writer);
             }
@@ -148,7 +162,9 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
         String name = logs.of(call.caller()).fullName(log);
         return reads.read(options, call.caller(), (state, asOf) -> {
             logs.readable(state, name, Optional.empty());
-            return new LogDetails(listed(name, state, LogLookup.settings(logs.requireModule(state)), asOf), asOf);
+            ModuleSpec module = logs.requireModule(state);
+            return new LogDetails(
+                    listed(name, state, LogLookup.settings(module), asOf), asOf, Optional.of(module.version()));
         });
     }
 

@@ -8,6 +8,7 @@ import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.methods.ClaimKind;
 import io.quorate.node.rpc.methods.StateReads;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Receipt;
 import java.util.Optional;
 
@@ -21,23 +22,33 @@ record LogReceiptParameters(
 
         @Doc("with log, how many entries to prove at most; fewer if they exceed 2 MiB")
         @Values(min = 1, max = AboutLog.MAX_ENTRIES, fallback = "1")
-        Optional<Integer> limit) {
+        Optional<Integer> limit,
+
+        @Doc("with log, prove only the entries with this key, up to 1,000. Nothing proves that none is left out")
+        Optional<String> entryKey,
+
+        @Doc(EntryParameters.KEY_HEX) Optional<Bytes> entryKeyHex) {
     static ClaimKind<LogReceiptParameters> kind(LogLookup logs) {
         return new ClaimKind<>(
                 LogReceiptParameters.class,
                 false,
+                2,
                 "With log, it proves the entries from fromIndex on, and where the log ends.",
                 (given, caller) -> given.claim(logs.of(caller)));
     }
 
     private Optional<StateReads.Query<Receipt.Claim>> claim(LogLookup logs) throws RpcException {
+        Optional<Bytes> key = EntryParameters.key("", entryKey, entryKeyHex);
         if (log.isEmpty()) {
             if (fromIndex.isPresent() || limit.isPresent()) {
                 throw Arguments.invalid("log", "is required with \"fromIndex\" and \"limit\"");
             }
+            if (key.isPresent()) {
+                throw Arguments.invalid("log", "is required with \"entryKey\"");
+            }
             return Optional.empty();
         }
-        AboutLog about = new AboutLog(logs.fullName(log.get()), fromIndex, limit.orElse(1));
+        AboutLog about = new AboutLog(logs.fullName(log.get()), fromIndex, limit.orElse(1), key);
         return Optional.of((state, asOf) -> {
             logs.readable(state, about.log(), fromIndex);
             return about.claim(state);

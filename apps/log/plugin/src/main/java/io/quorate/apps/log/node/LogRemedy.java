@@ -7,7 +7,7 @@ import io.quorate.modules.log.LogAccess;
 import io.quorate.modules.log.LogFailures;
 import io.quorate.modules.log.LogFailuresV2;
 import io.quorate.modules.log.LogModule;
-import io.quorate.modules.log.LogModuleV2;
+import io.quorate.modules.log.LogModuleV3;
 import io.quorate.modules.log.LogTables;
 import io.quorate.modules.proto.LogProto.SharedLog;
 import io.quorate.modules.proto.LogV2Proto.Terms;
@@ -92,7 +92,7 @@ record LogRemedy(LogLookup logs, String log) {
                 .filter(changed -> changed.getName().equals(LogModule.NAME))
                 .findFirst()
                 .map(changed -> LogAccess.find(
-                        LogModuleV2.SCHEMA.decodeSettings(changed.getSettings()).getSharedList(), log))
+                        LogModuleV3.SCHEMA.decodeSettings(changed.getSettings()).getSharedList(), log))
                 .orElseGet(() -> inForce(state));
     }
 

@@ -9,6 +9,7 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +40,8 @@ class InputLinesTest {
                 return super.read(buffer, offset, 1);
             }
         };
-        InputLines input = new InputLines(byteByByte, "id");
+        InputLines input =
+                new InputLines(byteByByte, new InputLines.Labels("id", Optional.empty(), Optional.empty(), List.of()));
         List<String> lines = new ArrayList<>();
 
         for (boolean hasMore = true; hasMore; ) {
@@ -52,7 +54,8 @@ class InputLinesTest {
 
     @Test
     void aLineWithoutAnEndIsRefusedBeforeItFillsTheMemory() {
-        InputLines input = new InputLines(new Endless("x"), "id");
+        InputLines input = new InputLines(
+                new Endless("x"), new InputLines.Labels("id", Optional.empty(), Optional.empty(), List.of()));
 
         assertThatThrownBy(() -> {
                     while (true) {
@@ -66,7 +69,7 @@ class InputLinesTest {
     void aFastWriterIsReadOnlyAsFarAsACallCanCarry() {
         Endless input = new Endless("an entry\n");
         ReadAhead ahead = new ReadAhead();
-        ahead.start(new InputLines(input, "id"));
+        ahead.start(new InputLines(input, new InputLines.Labels("id", Optional.empty(), Optional.empty(), List.of())));
 
         Thread reader = input.reader.join();
         while (ahead.present().size() < LogAnswers.MAX_BATCH || reader.getState() != Thread.State.WAITING) {

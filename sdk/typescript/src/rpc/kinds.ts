@@ -41,6 +41,7 @@ export const METHOD_KINDS = new Map<string, "READ" | "QUERY" | "SUBMIT" | "SIGNE
   ["log.get", "READ"],
   ["log.list", "READ"],
   ["log.locate", "READ"],
+  ["log.openProducer", "SIGNED_WRITE"],
   ["log.read", "READ"],
   ["log.share", "SIGNED_WRITE"],
   ["log.trim", "SIGNED_WRITE"],

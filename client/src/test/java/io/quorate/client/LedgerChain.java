@@ -6,6 +6,7 @@ import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ChainQueries;
+import io.quorate.chain.governance.Governance;
 import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.members.KeyPossession;
@@ -167,6 +168,44 @@ final class LedgerChain {
                                     Map.entry(Role.CONSENSUS, signer(keys, votes))),
                             List.of()));
         }
+        block(Duration.ofSeconds(1), approvals(approval, expiry));
+    }
+
+    /** Upgrades a built-in module, in three blocks that are the same in every run. */
+    void upgrade(String module, int version) {
+        BlockTime expiry = top().header().time().plus(Duration.ofMinutes(2));
+        OwnerAction.Builder approval = OwnerAction.newBuilder();
+        approval.getApproveBuilder()
+                .setSalt(ByteString.copyFrom(new byte[Proposals.SALT_BYTES]))
+                .setExpiry(expiry.millis())
+                .addActionsBuilder()
+                .getScheduleUpgradeBuilder()
+                .setName("next")
+                .setProtocolVersion(1)
+                .addModulesBuilder()
+                .setName(module)
+                .setVersion(version);
+        List<Transaction> all = approvals(approval, expiry);
+        for (Genesis.Member founder : genesis.members()) {
+            Signer operator = DevelopmentKeys.byName(founder.name())
+                    .orElseThrow()
+                    .operator()
+                    .signer();
+            Transaction.Draft draft = new Transaction.Draft(
+                    genesis.chain(),
+                    operator.publicKey(),
+                    new Transaction.Salt(0, 0),
+                    expiry,
+                    List.of(Governance.declareReady(Proposals.id(approval.getApprove()))
+                            .encode()));
+            all.add(draft.signed(operator.sign(draft.signingBytes())));
+        }
+        block(Duration.ofSeconds(1), all);
+        endEpoch();
+        block();
+    }
+
+    private List<Transaction> approvals(OwnerAction.Builder approval, BlockTime expiry) {
         List<Transaction> approvals = new ArrayList<>();
         for (Genesis.Member founder : genesis.members()) {
             Signer owner = DevelopmentKeys.byName(founder.name())
@@ -188,7 +227,7 @@ final class LedgerChain {
                             .encode()));
             approvals.add(draft.signed(owner.sign(draft.signingBytes())));
         }
-        block(Duration.ofSeconds(1), approvals);
+        return approvals;
     }
 
     /** Registers an instance that may write all names of its member, whose operator key must send this. */

@@ -35,8 +35,18 @@ import tools.jackson.databind.node.ObjectNode;
 /** Reads the test vectors in docs/spec/vectors, and gives the Java verifier's verdict on cases of their shape. */
 public final class Vectors {
     /** The members of a case that say what a verifier must find. */
-    public static final List<String> VERDICT =
-            List.of("verdict", "check", "block", "cause", "attempt", "status", "lapse", "missing", "range", "entries");
+    public static final List<String> VERDICT = List.of(
+            "verdict",
+            "check",
+            "block",
+            "cause",
+            "attempt",
+            "status",
+            "lapse",
+            "missing",
+            "range",
+            "selection",
+            "entries");
 
     private static final Path DIRECTORY = Path.of("../../docs/spec/vectors");
 
@@ -126,8 +136,10 @@ public final class Vectors {
     private static ObjectNode verdict(Outcome.Proven proven) {
         ObjectNode out =
                 verdict("proven").put("block", TrustedBlock.of(proven.under()).toString());
-        LogRange.of(proven.claim()).ifPresent(range -> {
-            out.put("range", range.log() + " " + range.oldest() + " " + range.newest());
+        LogRange.selection(proven.claim()).ifPresent(range -> {
+            out.put(
+                    LogRange.of(proven.claim()).isPresent() ? "range" : "selection",
+                    range.log() + " " + range.oldest() + " " + range.newest());
             ArrayNode entries = out.putArray("entries");
             range.entries()
                     .forEach(entry ->

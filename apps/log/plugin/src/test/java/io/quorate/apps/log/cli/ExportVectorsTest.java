@@ -35,12 +35,17 @@ class ExportVectorsTest {
                 HexFormat.of().parseHex(vector.get("exportHex").asString()));
         Path genesis = VECTORS.resolve("genesis/" + vector.get("genesis").asString() + ".json");
 
-        CommandResult result = CommandResult.of(
-                "verify",
-                file.toString(),
-                "--chain=" + genesis,
-                "--log=" + vector.get("log").asString(),
-                "--json");
+        Stream<String> part =
+                Stream.of("from", "to").filter(vector::has).map(bound -> "--" + bound + "=" + vector.get(bound));
+        CommandResult result = CommandResult.of(Stream.concat(
+                        Stream.of(
+                                "verify",
+                                file.toString(),
+                                "--chain=" + genesis,
+                                "--log=" + vector.get("log").asString(),
+                                "--json"),
+                        part)
+                .toArray(String[]::new));
 
         assertThat(result.status()).as("%s", result).isEqualTo(vector.has("check") ? 1 : 0);
         if (!vector.has("check")) {

@@ -1,5 +1,8 @@
 package io.quorate.client;
 
+import io.quorate.api.json.JsonStyle;
+
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -21,7 +24,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -267,7 +269,7 @@ class FailoverTest {
 
         assertThat(client.submit(transaction, Duration.ofSeconds(30))).isInstanceOf(Submission.Final.class);
         assertThat(last.calls().get(0).path("transaction").asString())
-                .isEqualTo(HexFormat.of().formatHex(transaction.bytes()));
+                .isEqualTo(JsonStyle.BASE64.format(transaction.bytes()));
     }
 
     /** Were any of these nodes awaited for its share of the timeout, the call would take days. */

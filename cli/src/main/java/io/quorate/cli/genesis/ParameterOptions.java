@@ -59,7 +59,7 @@ public final class ParameterOptions {
             names = "--storage-budget-bytes",
             paramLabel = "N",
             description =
-                    "What each member may make the nodes store in one period. Default for a new chain: 1073741824;"
+                    "What each member may make the nodes store in one period. Default for a new chain: 4294967296;"
                             + " for development " + StorageBudget.MAX_BYTES + ", which means no limit.")
     private Optional<Long> budgetBytes = Optional.empty();
 

@@ -1,5 +1,8 @@
 package io.quorate.cli.bench;
 
+import io.quorate.api.json.JsonStyle;
+
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.json.Json;
@@ -15,7 +18,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -141,7 +143,7 @@ final class FakeRpcServer implements AutoCloseable {
             }
             case "tx.submit" -> {
                 Transaction transaction = Transaction.fromBytes(
-                        HexFormat.of().parseHex(params.path("transaction").asString()));
+                        JsonStyle.parse(params.path("transaction").asString()));
                 if (how instanceof Answering.Refusing refusing) {
                     answer.putObject("error")
                             .put("code", -32001)

@@ -15,12 +15,12 @@ public record StorageBudget(long bytes, Duration period) {
     public static final Duration MIN_PERIOD = Duration.ofSeconds(1);
     public static final Duration MAX_PERIOD = Duration.ofHours(24);
 
-    /** 1 GiB a day, with one day saved up. */
-    public static final StorageBudget DEFAULT = new StorageBudget(1L << 30, Duration.ofHours(24));
+    /** 4 GiB a day, with one day saved up. That carries a million small entries of a log, each in a block of its own. */
+    public static final StorageBudget DEFAULT = new StorageBudget(4L << 30, Duration.ofHours(24));
 
     public static final StorageBudget UNLIMITED = new StorageBudget(MAX_BYTES, DEFAULT.period());
 
-    /** The budget of a chain whose genesis states none. */
+    /** The budget of a new chain, which its genesis file then states. */
     public static StorageBudget defaultFor(boolean development) {
         return development ? UNLIMITED : DEFAULT;
     }

@@ -110,7 +110,7 @@ class MistakesTest {
             refused(Map.of(
                     "MEMBER/NAME, or @NAME", () -> quorate.log("orders"),
                     "at most 61440 bytes", () -> log.append(new byte[61_441]),
-                    "an id has 1 to 64 bytes", () -> log.append("", "data"),
+                    "an id has 1 to 256 bytes", () -> log.append("", "data"),
                     "unpaired surrogate", () -> log.append("\ud800"),
                     "an index is at least 1", () -> log.get(0),
                     "has a revision", () -> log.ifRevision(1),

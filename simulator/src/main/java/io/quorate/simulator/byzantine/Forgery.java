@@ -249,6 +249,7 @@ final class Forgery {
     private static <T> List<T> list(List<T> old, Value value, Function<Value, List<T>> otherwise) {
         return switch (value) {
             case NONE -> List.of();
+            case REVERSED -> old.reversed();
             case HALVED -> old.subList(0, old.size() / 2);
             case DOUBLED ->
                 old.stream()

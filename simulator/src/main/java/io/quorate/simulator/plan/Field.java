@@ -104,7 +104,7 @@ public record Field(String name, List<String> path, List<Value> values) {
             add(BlockHeader.class, joined(path, List.of("header")), found);
             found.put(joined(path, List.of("transactions")), joined(OF_LISTS, LOADS));
             found.put(joined(path, List.of(BODY)), joined(OF_LISTS, LOADS));
-            found.put(joined(path, List.of(UNEXECUTED_BODY)), LOADS);
+            found.put(joined(path, List.of(UNEXECUTED_BODY)), joined(LOADS, List.of(Value.REVERSED)));
             found.put(joined(path, List.of(BASE)), List.of(Value.GRANDPARENT, Value.NEWEST));
         } else if (type instanceof Class<?> record && record.isRecord()) {
             for (RecordComponent part : record.getRecordComponents()) {

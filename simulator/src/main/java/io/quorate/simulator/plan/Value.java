@@ -21,6 +21,7 @@ public enum Value {
     ALL("all that are possible"),
     HALVED("the first half"),
     DOUBLED("two copies"),
+    REVERSED("the opposite order"),
     // The loads come last.
     SHORT("a short transaction"),
     MEDIUM("a transaction of 1 KiB"),

@@ -13,7 +13,7 @@ final class MentionedCommands {
 
     /** What follows the program's name in prose, in the first lines of files, and in signed texts. */
     private static final Pattern NO_CALL = Pattern.compile(
-            "on both|that wrote|signer that|profile rewrites|development key|key check|data format|backup 1|snapshot file 1");
+            "on both|that wrote|signer that|profile rewrites|development key|key check|data format|backup 1|snapshot file [12]");
 
     private MentionedCommands() {}
 

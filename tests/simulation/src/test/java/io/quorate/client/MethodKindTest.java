@@ -101,8 +101,9 @@ class MethodKindTest {
                                     FailoverCall.kindOf(method.get("name").stringValue()) == MethodKind.READ)
                             .as(method.get("name").stringValue())
                             .isEqualTo(method.get("params")
-                                    .findValuesAsString("name")
-                                    .contains("consistency")));
+                                    .valueStream()
+                                    .anyMatch(parameter ->
+                                            parameter.get("name").stringValue().equals("consistency"))));
         }
     }
 

@@ -1,5 +1,9 @@
 package io.quorate.cli.hostile;
 
+import io.quorate.modules.log.BatchCalls;
+import io.quorate.modules.proto.LogV3Proto;
+
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import io.quorate.chain.governance.Governance;
@@ -423,30 +427,44 @@ final class OperationAttacks {
 
     private void addLogs(Attacks attacks) {
         // The first append to a log, with an id, changes the most entries for its bytes.
-        add(attacks.on("log.v2.Call.append"), operator, () -> List.of(append(newName(), "id", 0)));
+        add(attacks.on("log.v3.Call.append"), operator, () -> List.of(append(newName(), "id", 0)));
         // The longest entry is read again for each of the short calls that conflict with it.
-        attacks.on("log.v2.Call.append").by(Delivery.CHAIN).valid(from -> {
+        attacks.on("log.v3.Call.append").by(Delivery.CHAIN).valid(from -> {
             String log = newName();
             return frames(
                     attacker.sign(operator, List.of(append(log, "id", LogCalls.MAX_DATA_BYTES))),
                     attacker.sign(operator, fill(() -> List.of(append(log, "id", 0)))));
         });
-        add(attacks.on("log.v2.Call.trim"), operator, () -> {
+        add(attacks.on("log.v3.Call.trim"), operator, () -> {
             String log = newName();
             return List.of(append(log, "a", 0), append(log, "b", 0), LogCalls.trim(log, Long.MAX_VALUE));
         });
         // Each of these logs gives the upkeep of a later block an entry to delete, and an id to keep.
-        add(attacks.on("log.v2.Call.share"), operator, () -> {
+        add(attacks.on("log.v3.Call.share"), operator, () -> {
             String log = newName();
             return List.of(LogCalls.share(log, List.of(), Duration.ofMillis(1), true), append(log, "id", 0));
         });
+        // Each empty entry is hashed, and goes into two indexes.
+        add(attacks.on("log.v3.Call.batch"), operator, () -> {
+            LogV3Proto.Batch.Builder batch = LogV3Proto.Batch.newBuilder().setLog(newName());
+            for (int number = 0; number < 256; number++) {
+                batch.addEntriesBuilder()
+                        .setId(Integer.toString(number))
+                        .setEntryKey(ByteString.copyFromUtf8(Integer.toString(number)));
+            }
+            return List.of(BatchCalls.batch(batch.build()));
+        });
+        add(
+                attacks.on("log.v3.Call.open_producer"),
+                operator,
+                () -> List.of(BatchCalls.openProducer(newName(), "p", ByteString.copyFrom(new byte[16]))));
         // The chain has no attested log, so these fail. The first kind takes the member's lane, and must still be paid.
         add(
-                attacks.on("log.v2.Call.attest"),
+                attacks.on("log.v3.Call.attest"),
                 operator,
                 () -> List.of(LogCalls.attest("@shared", 1, Hash.ZERO, 0, true)));
         add(
-                attacks.on("log.v2.Call.attest_again"),
+                attacks.on("log.v3.Call.attest_again"),
                 operator,
                 () -> List.of(LogCalls.attest("@shared", 1, Hash.ZERO, 0, false)));
     }

@@ -207,6 +207,7 @@ class AllMethodsTest extends LedgerRpcFixture {
         check.apply("log.appendBatch", "['@shared', [{'id':'new','data':'x'}, {'id':'id','data':'y'}]]");
         check.apply("log.share", "['own', [], 1000, true]");
         check.apply("log.get", "['own']");
+        check.apply("log.openProducer", "['own', 'p', '" + "00".repeat(16) + "']");
         restartWithAnAttestedLog();
         check.apply("log.append", "['@m', 'x']");
         check.apply("log.attest", "['@m', 1, '" + "00".repeat(32) + "']");

@@ -164,6 +164,8 @@ class DiscoveryTest {
             arguments.put(name, schema.path("minimum").asLong());
         } else if (schema.at("/items/type").asString().equals("string")) {
             arguments.putArray(name).add("00");
+        } else if (schema.at("/items/type").asString().equals("object")) {
+            arguments.putArray(name).addObject();
         } else if (schema.has("enum")) {
             arguments.set(name, schema.get("enum").get(0));
         } else {

@@ -68,11 +68,11 @@ class MethodScopesTest extends TokenFixture {
         create("service", "['write:a']");
         Set<String> writes = allowedMethods("service");
         assertThat(writes.containsAll(reads) && writes.removeAll(reads)).isTrue();
-        assertThat(writes).containsExactly("kv.delete", "kv.put", "log.append", "log.appendBatch");
+        assertThat(writes).containsExactly("kv.delete", "kv.put", "log.append", "log.appendBatch", "log.openProducer");
         create("appender", "['append:a']");
         Set<String> appends = allowedMethods("appender");
         assertThat(appends.containsAll(reads) && appends.removeAll(reads)).isTrue();
-        assertThat(appends).containsExactly("log.append", "log.appendBatch");
+        assertThat(appends).containsExactly("log.append", "log.appendBatch", "log.openProducer");
 
         create("caller", "['call:escrow']");
         Set<String> calls = allowedMethods("caller");

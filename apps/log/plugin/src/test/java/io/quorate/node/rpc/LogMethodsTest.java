@@ -242,7 +242,7 @@ class LogMethodsTest extends HistoryFixture {
         assertThat(batch("small", 256, at -> "x")).hasSize(256).containsOnly("appended");
         assertThat(rpc.node.submitted()).hasSize(1);
         assertThat(batch("large", 9, at -> "x".repeat(20_000))).hasSize(9);
-        assertThat(rpc.node.submitted()).hasSize(1 + 5);
+        assertThat(rpc.node.submitted()).hasSize(1 + 3);
 
         assertThat(rpc.result("log.read", "['small']").get("entries").findValuesAsString("id"))
                 .isEqualTo(IntStream.range(0, 256).mapToObj(Integer::toString).toList());
@@ -250,18 +250,18 @@ class LogMethodsTest extends HistoryFixture {
 
     @Test
     void theAnswerToALongBatchNamesTheTransactionOfEachEntry() {
-        String entries = IntStream.range(0, 600)
+        String entries = IntStream.range(0, 2_100)
                 .mapToObj(at -> "{'id':'" + at + "','data':'x'}")
                 .collect(Collectors.joining(","));
 
         AppendedBatch answer =
                 Json.parseAnswer(rpc.result("log.appendBatch", "['a',[" + entries + "]]"), AppendedBatch.class);
 
-        assertThat(answer.entries()).hasSize(600);
-        for (int at = 0; at < 600; at++) {
+        assertThat(answer.entries()).hasSize(2_100);
+        for (int at = 0; at < 2_100; at++) {
             assertThat(answer.get(at).index()).contains(at + 1L);
             assertThat(answer.get(at).txId())
-                    .isEqualTo(rpc.node.submitted().get(at / 256).id());
+                    .isEqualTo(rpc.node.submitted().get(at / 1_024).id());
         }
     }
 
@@ -301,7 +301,7 @@ class LogMethodsTest extends HistoryFixture {
     @Test
     void whatIsInTheLogCanBeRepeatedAtTheEndOfTheBudget(@TempDir Path directory) {
         rpc.close();
-        FakeNode node = new FakeNode().withBudget(new StorageBudget(100_000, Duration.ofDays(1)));
+        FakeNode node = new FakeNode().withBudget(new StorageBudget(50_000, Duration.ofDays(1)));
         rpc = new RpcHarness(directory, RpcHarness.defaults(), node).withLedger();
         String data = "x".repeat(60_000);
         batch("a", 1, at -> data);
@@ -358,7 +358,8 @@ class LogMethodsTest extends HistoryFixture {
 
     @Test
     void anEntryLeadsToTheCallThatHasAppendedIt() {
-        batch("a", 300, at -> "x");
+        batch("a", 256, at -> "x");
+        append("alice/a", 44, 1);
         rpc.result("log.trim", "['a',2]");
 
         JsonNode found = rpc.result("log.locate", "['a',260]");
@@ -383,7 +384,7 @@ class LogMethodsTest extends HistoryFixture {
             {"log.append", "['a b','x']", "log"},
             {"log.append", "['alice/@a','x']", "log"},
             {"log.append", "['a','x','']", "id"},
-            {"log.append", "['a','x','" + "i".repeat(65) + "']", "id"},
+            {"log.append", "['a','x','" + "i".repeat(257) + "']", "id"},
             {"log.append", "['a','x',null,0]", "ifIndex"},
             {"log.trim", "['a',0]", "before"},
             {"log.read", "['a',0]", "from"},

@@ -19,6 +19,7 @@ final class CorpusRecorder {
             Map.entry("attestations", AttestationScript::record),
             Map.entry("later-log-calls", LogTermsScript::recordRefusals),
             Map.entry("log-terms", LogTermsScript::record),
+            Map.entry("log-batches", LogBatchesScript::record),
             Map.entry("jars", JarsScript::record),
             Map.entry("text", JarsScript::recordText));
 

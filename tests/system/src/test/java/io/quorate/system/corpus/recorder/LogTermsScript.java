@@ -55,7 +55,7 @@ record LogTermsScript(ChainRecording chain) {
         script.expiry();
     }
 
-    private void upgrade(int version) {
+    void upgrade(int version) {
         Hash upgrade = chain.decide(
                 OK,
                 "schedule_upgrade { name: 'log' protocol_version: 1 modules { name: 'log' version: %s } }",

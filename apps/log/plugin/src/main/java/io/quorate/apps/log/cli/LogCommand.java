@@ -59,7 +59,7 @@ record LogCommand(Terminal terminal) implements CommandGroup {
                 "  quorate log read @shared --from 100 --limit 10",
                 "  quorate log read @shared --last 20",
                 "  quorate log read @shared --since 2h",
-                "  quorate log read shipments --entry-key S-17",
+                "  quorate log read acme/shipments --entry-key S-17",
                 "  quorate log read @shared --id shipped-17 --writer acme",
                 "  quorate log read acme/images --index 7 --chain genesis.json > image.png"
             })

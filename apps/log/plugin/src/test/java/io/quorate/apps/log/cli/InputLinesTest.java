@@ -1,10 +1,12 @@
 package io.quorate.apps.log.cli;
 
+import io.quorate.apps.log.client.BatchAppender;
+
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.apps.log.client.LogAnswers;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -72,11 +74,11 @@ class InputLinesTest {
         ahead.start(new InputLines(input, new InputLines.Labels("id", Optional.empty(), Optional.empty(), List.of())));
 
         Thread reader = input.reader.join();
-        while (ahead.present().size() < LogAnswers.MAX_BATCH || reader.getState() != Thread.State.WAITING) {
+        while (ahead.present().size() < BatchAppender.MAX_ENTRIES || reader.getState() != Thread.State.WAITING) {
             Thread.yield();
         }
 
-        assertThat(ahead.present()).hasSizeLessThan(2 * LogAnswers.MAX_BATCH);
+        assertThat(ahead.present()).hasSizeLessThan(2 * BatchAppender.MAX_ENTRIES);
         ahead.stop();
     }
 }

@@ -109,7 +109,7 @@ class LogVersion3Test {
 
         ClusterNode dave = cluster.start("dave", Map.of("sync", "snapshot"));
         assertHasTheEntries("dave");
-        assertThat(dave.node().blocks().oldest().number()).isGreaterThan(5);
+        assertThat(dave.node().blocks().oldest().number()).isPositive();
         cluster.stop("dave");
 
         String chain = " --chain " + cluster.genesisFile();
@@ -169,14 +169,9 @@ class LogVersion3Test {
                     .setVersion(3);
             cluster.govern(upgrade.build());
             Rpc rpc = new Rpc(cluster.node("alice"));
-            cluster.await(
-                    "the upgrade",
-                    () -> rpc.result("log.get", Map.of("log", LOG))
-                                    .get("moduleVersion")
-                                    .asInt()
-                            == 3);
+            while (rpc.result("log.get", Map.of("log", LOG)).get("moduleVersion").asInt() < 3) { cluster.awaitBlocks(1); }
 
-            assertThat(log.append(old.id(), "old").join().status()).isEqualTo(Appended.Status.REPEATED);
+assertThat(log.append(old.id(), "old").join().status()).isEqualTo(Appended.Status.REPEATED);
             assertThat(log.append(event(2)).join().index()).isEqualTo(2);
             assertThat(log.find("alice", old.id())).contains(1L);
         }

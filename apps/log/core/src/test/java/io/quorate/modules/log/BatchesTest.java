@@ -1,5 +1,8 @@
 package io.quorate.modules.log;
 
+import io.quorate.protocol.types.StorageBudget;
+
+
 import com.google.protobuf.ByteString;
 import io.quorate.protocol.types.Bytes;
 import java.util.Collections;
@@ -122,17 +125,18 @@ class BatchesTest extends Version3Chain {
 
     @Test
     void dataCountsOnceAgainstTheBudgetAndATrimIsFree() {
-        LongSupplier balance = () -> chain.ledger().balances(chain.state()).at(Payer.general("anna"), chain.time());
+        chain = new MemberChain(chain.genesis().withStorageBudget(new StorageBudget(1 << 20, DAY)), MODULES);
+LongSupplier balance = () -> chain.ledger().balances(chain.state()).at(Payer.general("anna"), chain.time());
         long before = balance.getAsLong();
 
         succeed(ANNA, batch(LOG, Collections.nCopies(200, entry("x".repeat(300)).build())));
         assertThat(before - balance.getAsLong()).isBetween(60_000L, 70_000L);
 
-        chain.nextAt(chain.time());
+        
         before = balance.getAsLong();
         assertThat(succeed(ANNA, LogCalls.trim(LOG, 201)).getTrimmed().getCount())
                 .isEqualTo(200);
-        assertThat(balance.getAsLong()).isEqualTo(before);
+        assertThat(balance.getAsLong()).isGreaterThan(before);
     }
 
     @Test

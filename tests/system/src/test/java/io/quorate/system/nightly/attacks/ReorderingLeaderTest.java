@@ -118,7 +118,7 @@ class ReorderingLeaderTest {
             alice.start();
             int count = 0;
             try (Quorate quorate = Quorate.builder()
-                    .urls(alice.client().url())
+                    .urls(alice.client().url().toString())
                     .genesis(cluster.genesis())
                     .timeout(Duration.ofMinutes(3))
                     .build()) {

@@ -2,13 +2,16 @@
 import { OperationResultSchema } from "@quorate/client/proto/chain";
 import { ResultSchema as governance, Status } from "@quorate/client/proto/governance";
 import { AttestOutcome } from "@quorate/client/proto/log";
-import { ResultSchema as log } from "@quorate/client/proto/log_v2";
+import { ResultSchema as log, type Placed } from "@quorate/client/proto/log_v3";
 import { tryDecode } from "#internal/protobuf";
 
 /** `refused` says that the sender did not get what it asked for. */
 type Caveat = { outcome: string; refused: boolean };
 
 const SUCCESS: Caveat = { outcome: "succeeded", refused: false };
+const REPETITION: Caveat = { outcome: "repeated", refused: false };
+
+const rejection = (cause: string): Caveat => ({ outcome: `rejected (${cause})`, refused: true });
 
 /** Why "succeeded" would mislead for a transaction with these results, if it would. */
 export function caveatOf(results: readonly Uint8Array[]): Caveat | undefined {
@@ -26,17 +29,27 @@ function meaningOf(encoded: Uint8Array): Caveat {
   if (module === "governance" && tryDecode(governance, result)?.tally?.status === Status.FAILED) {
     return { outcome: "proposal failed", refused: true };
   }
-  // The results of version 2 extend those of version 1.
+  // The results of each version extend those of the one before.
   const kind = module === "log" ? tryDecode(log, result)?.kind : undefined;
   switch (kind?.case) {
     case "repeated":
-      return { outcome: "repeated", refused: false };
+    case "overtaken":
+      return REPETITION;
+    case "placed":
+      return meaningOfBatch(kind.value);
     case "conflict":
     case "unmet":
-      return { outcome: `rejected (${kind.case})`, refused: true };
+      return rejection(kind.case);
     case "attested":
       return kind.value === AttestOutcome.DIVERGED ? { outcome: "diverged", refused: true } : SUCCESS;
     default:
       return SUCCESS;
   }
+}
+
+/** A batch means what its first new entry does or, if it has none, its last. */
+function meaningOfBatch({ first, repeated, conflict }: Placed): Caveat {
+  if (first > 0n) return SUCCESS;
+  if (conflict > 0n) return rejection("conflict");
+  return repeated.length > 0 ? REPETITION : SUCCESS;
 }

@@ -4,7 +4,7 @@ import { stringifyJson, toHex, type Claim, type Json, type JsonObject, type Oper
 import { CallSchema as approvals } from "@quorate/client/proto/approvals";
 import { CallSchema as governance } from "@quorate/client/proto/governance";
 import { CallSchema as kv } from "@quorate/client/proto/kv";
-import { CallSchema as log } from "@quorate/client/proto/log_v2";
+import { CallSchema as log } from "@quorate/client/proto/log_v3";
 import { CallSchema as members } from "@quorate/client/proto/members";
 import { CallSchema as quorum } from "@quorate/client/proto/quorum";
 import { CallSchema as staking } from "@quorate/client/proto/staking";

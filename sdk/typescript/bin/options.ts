@@ -31,7 +31,8 @@ about what the options name, and 2 on a usage error.
 A receipt of approvals requires --policy, --request and the artifact's --file. The command
 then verifies the approvers' own signatures and prints a row for each vote, and the status
 is 1 unless the request is approved. For a file of quorate log export, the command prints
-each entry once it is proven, and the verdict last.
+each entry once it is proven, and the verdict last. The export of a part of a log needs
+--from and --to.
 
   --chain GENESIS             The chain's genesis file.
   --trusted HEIGHT:ID         A block that is known to be final: proofs must start from it.

@@ -40,17 +40,18 @@ export function rangeText({ log, newest, entries }: LogRange): string {
   const name = `log ${quoted(log)}`;
   if (entries.length === 0) return `${name} has ${newest === 0n ? "no entries" : `no entry after ${newest}`}`;
   const [first, last] = [entries[0]!.index, entries.at(-1)!.index];
-  return `${first === last ? `entry ${first}` : `entries ${first} to ${last}`} of ${name}, whose newest entry is ${newest}`;
+  const some = last - first < entries.length ? "" : `${entries.length} of the `;
+  return `${first === last ? `entry ${first}` : `${some}entries ${first} to ${last}`} of ${name}, whose newest entry is ${newest}`;
 }
 
 /** Also refuses an exported log that lacks a demanded entry. */
-export function exportText({ log, first, last }: LogExport, demand?: RangeDemand): string {
+export function exportText({ log, first, last, oldest }: LogExport, demand?: RangeDemand): string {
   const entries = last < first ? "no entries" : `entries ${first} to ${last}`;
   for (const wanted of [demand?.from, demand?.to]) {
     const isMet = wanted === undefined || (first <= wanted && wanted <= last);
     check("claim", isMet, `the file is genuine, but it lacks entry ${wanted}: it has ${entries}`);
   }
-  return `${entries} of log ${quoted(log)}${first > 1n ? ", whose earlier entries were deleted" : ""}`;
+  return `${entries} of log ${quoted(log)}${first > 1n && first === oldest ? ", whose earlier entries were deleted" : ""}`;
 }
 
 export function rangeReport({ log, oldest, newest, entries }: LogRange): { lines: string[]; json: JsonObject } {
@@ -68,7 +69,8 @@ function escaped(data: Uint8Array): string {
   return /^("|0x)/.test(text) || printable(text) !== text ? quoted(text) : text;
 }
 
-export function entryJson({ index, data, id, member, key, height, timeMillis, hash }: LogEntry): JsonObject {
+export function entryJson(entry: LogEntry): JsonObject {
+  const { index, data, id, member, key, height, timeMillis, hash, entryKey, headers, producer, sequence } = entry;
   return {
     index,
     data: textOf(data),
@@ -79,6 +81,11 @@ export function entryJson({ index, data, id, member, key, height, timeMillis, ha
     height,
     timeMillis,
     hash: toHex(hash),
+    entryKey: entryKey && textOf(entryKey),
+    entryKeyHex: entryKey && toHex(entryKey),
+    headers: headers?.map(({ name, value }) => ({ name, value: textOf(value), valueHex: toHex(value) })),
+    producer,
+    sequence,
   };
 }
 

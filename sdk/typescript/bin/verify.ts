@@ -18,7 +18,7 @@ import { idOf, requestOf } from "#internal/approvals/opening";
 import { formatTime } from "#internal/approvals/text";
 import { messageOf } from "#internal/errors";
 import { printable, quoted } from "#internal/quoted";
-import { readRange } from "#internal/receipt/range";
+import { readRange, readSelection } from "#internal/receipt/range";
 import { answerOf, checkSubject, differenceFrom } from "./answer.js";
 import { contentReport } from "./content.js";
 import { exportStatements } from "./export.js";
@@ -47,8 +47,9 @@ function checkReceipt({ genesis, receipt, pin, range: demand, subject, expected 
     // The receipt of a rejected request is as genuine as that of an approved one.
     throw new Error("this is a receipt of approvals: say what must be approved with --policy PIN and --request NAME");
   }
-  const statement = `${range ? rangeText(range) : claimText(claim)}, ${asOf(block)}`;
-  const content = range ? rangeReport(range) : contentReport(claim);
+  const selection = range ?? readSelection(claim, block.chain);
+  const statement = `${selection ? rangeText(selection) : claimText(claim)}, ${asOf(block)}`;
+  const content = selection ? rangeReport(selection) : contentReport(claim);
   const lines = [`proven: ${statement}`, ...content.lines];
   if (claim.kind === "entry" && claim.entry.kind === "decision" && claim.entry.value) {
     lines.push("note: this is no approval: the opener chose the rules, and the votes are only the validators' word");
@@ -70,12 +71,15 @@ async function checkExportedLog(options: Options, file: AsyncIterable<Uint8Array
     throw new ReceiptRefusedError("form", "this is an exported log, which cannot answer what the options ask");
   }
   const onEntry = (entry: LogEntry) => console.log(printable(json ? stringifyJson(entryJson(entry)) : entryRow(entry)));
-  const { block, ...whole } = await verifyExport(genesis, file, { log: demand?.log, pin, onEntry });
-  const statement = `${exportText(whole, demand)}; that includes all that it had ${asOf(block)}`;
+  const part = { log: demand?.log, fromIndex: demand?.from, toIndex: demand?.to };
+  const proven = await verifyExport(genesis, file, { ...part, pin, onEntry });
+  const { block, log, first, last, isWhole } = proven;
+  const extent = isWhole ? "includes all that it had" : "is a part of what it had";
+  const statement = `${exportText(proven, demand)}; that ${extent} ${asOf(block)}`;
   return {
     status: 0,
     lines: [`proven: ${statement}`, ...(pin ? [] : [UNPINNED])],
-    json: { ...blockJson(block, !!pin), statement, ...whole },
+    json: { ...blockJson(block, !!pin), statement, log, first, last },
   };
 }
 

@@ -1,5 +1,4 @@
 // Appends to a shared log, and follows it. Usage: npm run example:log -- URL GENESIS
-import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { Client, parseGenesis } from "@quorate/client";
 
@@ -7,7 +6,7 @@ const [url = "http://127.0.0.1:9944", genesisFile = "../../config/chains/local.j
 const genesis = parseGenesis(readFileSync(genesisFile));
 const client = new Client(url, { genesis });
 
-const answer = await client.appendLog("@shared", "hello", { id: randomUUID() });
+const answer = await client.appendLog("@shared", "hello");
 if (!("index" in answer)) throw new Error(`not appended: ${answer.outcome}`);
 
 for await (const entry of client.followLog("@shared", { fromIndex: answer.index })) {

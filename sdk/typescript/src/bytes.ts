@@ -7,6 +7,7 @@ import { sha256Of } from "./sha256.js";
 export type Content = Uint8Array | string;
 
 export const MIB = 1 << 20;
+export const BASE64_PREFIX = "base64:";
 export const ZERO_HASH: Uint8Array = new Uint8Array(32);
 
 /** Bytes as hex digits in lower case. */

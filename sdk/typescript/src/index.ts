@@ -31,8 +31,10 @@ export type { LogEntry, LogRange, OpenRangeQuery, RangeQuery } from "./receipt/r
 export { parsePin, verifyAnyReceipt, type Pin, type Proven } from "./receipt/verify.js";
 export * from "./rpc/client.js";
 export * from "./rpc/errors.js";
-export { IncompleteAppendError, type AppendOutcome, type NewEntry } from "./rpc/log-append.js";
+export { IncompleteAppendError, type AppendOutcome } from "./rpc/log-append.js";
 export type { Appended, LogTerms } from "./rpc/logs.js";
+export type { NamedProducer } from "./rpc/named-producer.js";
+export type { EntryContent, NewEntry, NumberedEntry } from "./rpc/new-entry.js";
 export type { NodeAddress } from "./rpc/nodes.js";
 export * from "./rpc/options.js";
 export type { About } from "./rpc/proving.js";

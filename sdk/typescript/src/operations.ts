@@ -5,7 +5,7 @@ import { fromHex, join, sized, uint } from "./bytes.js";
 import { FormatError, messageOf, wellFormed } from "./errors.js";
 import { CallSchema as ApprovalsCall } from "./gen/quorate/approvals_pb.js";
 import { CallSchema as KvCall } from "./gen/quorate/kv_pb.js";
-import { CallSchema as LogCall } from "./gen/quorate/log_v2_pb.js";
+import { CallSchema as LogCall } from "./gen/quorate/log_v3_pb.js";
 import { CallSchema as MembersCall, Role } from "./gen/quorate/members_pb.js";
 import { CallSchema as QuorumCall } from "./gen/quorate/quorum_pb.js";
 import { requireGenesis, type Genesis } from "./genesis.js";
@@ -49,9 +49,10 @@ function callsOf<D extends DescMessage>(module: string, schema: D): Calls<D> {
 export const kv = callsOf("kv", KvCall);
 
 /**
- * The operations of log_v2.proto, such as `log.append({ log, data, id, ifIndex, ifRevision })`,
+ * The operations of log_v3.proto, such as `log.append({ log, data, id, ifIndex, ifRevision })`,
  * `log.trim({ log, before })` and `log.share({ log, writers, retentionMillis, expire })`. Version 1 of the module fails
- * `share` and `ifRevision` with `MALFORMED_OPERATION`, and accepts the rest.
+ * `share` and `ifRevision` with `MALFORMED_OPERATION`, and accepts the rest. `batch`, `openProducer`, keys, headers and
+ * ids of more than 64 bytes need version 3.
  */
 export const log = callsOf("log", LogCall);
 

@@ -19,6 +19,7 @@ import { SchemaSchema } from "./gen/quorate/chain_pb.js";
 import { SettingsSchema as KvSettings } from "./gen/quorate/kv_pb.js";
 import { SettingsSchema as LogSettings } from "./gen/quorate/log_pb.js";
 import { SettingsSchema as LogSettingsV2 } from "./gen/quorate/log_v2_pb.js";
+import { SettingsSchema as LogSettingsV3 } from "./gen/quorate/log_v3_pb.js";
 import { SettingsSchema as QuorumSettings } from "./gen/quorate/quorum_pb.js";
 import type { Json } from "./json.js";
 import { anyCaseHex } from "./shape.js";
@@ -26,6 +27,7 @@ import { anyCaseHex } from "./shape.js";
 const GIB = 1n << 30n;
 const WEEK_MILLIS = 604_800_000n;
 const LOG_DEFAULTS = { maxBytes: GIB, maxLogs: 10_000n };
+const LOG_V3_DEFAULTS = { ...LOG_DEFAULTS, maxBytes: 256n * GIB, maxProducers: 1_000_000n };
 
 export function canonicalSettings(module: string, version: bigint, given?: Json, schemaHex?: string): Uint8Array {
   const settings = schemaHex === undefined ? builtInDefaults(module, version) : defaultsOf(schemaHex);
@@ -42,6 +44,7 @@ export function canonicalSettings(module: string, version: bigint, given?: Json,
 /** These values are part of chain ids, so they never change. Other defaults need another version of the module. */
 function builtInDefaults(module: string, version: bigint): ReflectMessage {
   if (module === "log" && version === 2n) return reflect(LogSettingsV2, create(LogSettingsV2, LOG_DEFAULTS));
+  if (module === "log" && version === 3n) return reflect(LogSettingsV3, create(LogSettingsV3, LOG_V3_DEFAULTS));
   wellFormed(version === 1n, `this release has no version ${version} of the module ${module}: install a newer one`);
   if (module === "kv") return reflect(KvSettings, create(KvSettings, { maxKeys: 1_000_000n, maxBytes: GIB }));
   if (module === "log") return reflect(LogSettings, create(LogSettings, LOG_DEFAULTS));

@@ -1,4 +1,5 @@
-import { fromHex } from "./bytes.js";
+import { base64Decode } from "@bufbuild/protobuf/wire";
+import { BASE64_PREFIX, fromHex } from "./bytes.js";
 import { wellFormed } from "./errors.js";
 import type { Json, JsonObject } from "./json.js";
 
@@ -71,6 +72,11 @@ export const text = matching(/^\P{Surrogate}{0,65536}$/u, "Unicode text of at mo
 export const uint63 = integer(0n, 2n ** 63n - 1n);
 export const uint31 = map(integer(0n, 2n ** 31n - 1n), Number);
 export const int32 = map(integer(-(2n ** 31n), 2n ** 31n - 1n), Number);
-export const bytes: Shape<Uint8Array> = map(matching(/^[0-9a-f]*$/, "lower-case hex"), fromHex);
+const hexBytes = map(matching(/^[0-9a-f]*$/, "lower-case hex"), fromHex);
+/** Bytes in an answer of a node (rpc.md, Lean answers). */
+export const bytes: Shape<Uint8Array> = (value, path) =>
+  typeof value === "string" && value.startsWith(BASE64_PREFIX)
+    ? base64Decode(value.slice(BASE64_PREFIX.length))
+    : hexBytes(value, path);
 export const hex32 = matching(/^[0-9a-f]{64}$/, "64 hex digits in lower case");
 export const anyCaseHex = map(matching(/^[0-9a-f]*$/i, "hex"), (hex) => hex.toLowerCase());

@@ -9,7 +9,7 @@ import * as quorate from "@quorate/client";
 import { Choice, kv, quorum, type Operation, type SchemeName, type Signer } from "@quorate/client";
 import { InstanceSchema } from "@quorate/client/proto/members";
 import { register } from "../examples/register.js";
-import { serve } from "./servers.js";
+import { node, serve } from "./servers.js";
 import { env } from "./support.js";
 
 const urls = env("QUORATE_RPC").split(",");
@@ -180,7 +180,7 @@ test("a log is appended to, followed at another node, proven and trimmed", async
     ["other", { id: "a" }, { outcome: "conflict", conflictIndex: 1n }],
     ["late", { ifIndex: 1n }, { outcome: "unmet", nextIndex: 2n }],
   ] as const) {
-    const { height, txId, created, ...outcome } = await writer.appendLog(log, data, given);
+    const { height, txId, created, id, ...outcome } = await writer.appendLog(log, data, given);
     assert.deepEqual(outcome, expected);
     assert.equal(created ?? false, expected.outcome === "appended");
   }
@@ -278,6 +278,96 @@ test("an append is not proven if a node in between drops it, or changes its resu
         outcomeUnknown && cause instanceof quorate.ReceiptRefusedError,
     );
   }
+});
+
+const textOf = (data: Uint8Array) => new TextDecoder().decode(data);
+
+test("entries without ids arrive once and in order across a lost answer and a failover", async (t) => {
+  let batches = 0;
+  const { url } = await node<quorate.JsonObject>(t, async (method, params) => {
+    const isLost = method === "log.appendBatch" && ++batches > 1;
+    const result = await writer.call(method, params);
+    return isLost ? undefined : JSON.parse(quorate.stringifyJson({ result }));
+  });
+  const client = new quorate.Client([url, urls[0]!], { genesis });
+  const log = unique();
+  const entries = Array.from({ length: 1000 }, (_, i) => ({ data: `entry ${i}` }));
+  const outcomes = await client.appendAll(log, entries);
+  assert.ok(outcomes.some(({ status }) => status === "repeated"));
+  const read = await client.readLog(log, { fromIndex: 1n, limit: 2000 });
+  assert.deepEqual(
+    read.entries.map(({ index, id, data }) => [index, id, textOf(data)]),
+    outcomes.map(({ index, id }, i) => [index, id, entries[i]!.data]),
+  );
+
+  const { id } = outcomes[7]!;
+  assert.equal(await client.findInLog(log, id, { member }), 8n);
+  assert.equal((await client.appendLog(log, "entry 7", { id })).outcome, "repeated");
+  assert.equal((await client.appendLog(log, "other", { id })).outcome, "conflict");
+  // Another process seals the producer, by the id of its next entry.
+  const next = id.replace(/8$/, "1001");
+  await writer.appendLog(log, "next", { id: next });
+  const again = await client.appendLog(log, "next");
+  assert.deepEqual([again.outcome, again.id], ["repeated", next]);
+});
+
+test("a named producer resumes after its last number, and fences the earlier process", async () => {
+  const client = new quorate.Client(urls[0]!, { genesis });
+  const log = unique();
+  const numbered = (...numbers: bigint[]) => numbers.map((sequence) => ({ sequence, data: `row ${sequence}` }));
+  const first = await client.openProducer(log, "import");
+  await Promise.all([first.appendAll(numbered(3n, 4n)), first.appendAll(numbered(9n))]);
+  await assert.rejects(first.appendAll(numbered(9n)), quorate.FormatError);
+  const second = await client.openProducer(log, "import");
+  assert.deepEqual([first.lastSequence, second.lastSequence], [9n, 9n]);
+  await assert.rejects(
+    first.appendAll(numbered(10n)),
+    ({ cause }: { cause: quorate.RpcError }) => cause.data.code === "PRODUCER_FENCED",
+  );
+  await assert.rejects(first.appendAll(numbered(11n)), /open it again/);
+  await second.appendAll(numbered(12n));
+  const { entries } = await client.readLog(log, { fromIndex: 1n });
+  assert.deepEqual(
+    entries.map(({ producer, sequence }) => `${producer} ${sequence}`),
+    ["import 3", "import 4", "import 9", "import 12"],
+  );
+});
+
+test("keys and headers are appended, and read by key with and without proof", async () => {
+  const client = new quorate.Client(urls[0]!, { genesis });
+  const log = unique();
+  const binary = new Uint8Array(40).fill(255);
+  const headers = [
+    { name: "type", value: "shipped" },
+    { name: "type", value: binary },
+  ];
+  const id = "i".repeat(256);
+  await client.appendLog(log, "one", { entryKey: binary, headers });
+  await client.appendAll(log, [
+    { data: "two", entryKey: "other" },
+    { id, data: "three", entryKey: binary },
+  ]);
+  assert.equal((await client.appendLog(log, "three", { id, entryKey: binary, headers })).outcome, "conflict");
+  const { entries, next } = await client.readLog(log, { entryKey: binary });
+  assert.deepEqual([entries.map(({ data }) => textOf(data)), next], [["one", "three"], 4n]);
+  assert.deepEqual(entries[0]!.headers?.[1], headers[1]);
+  assert.deepEqual((await client.readLog(log, { entryKey: binary, verify: false })).entries, entries);
+  assert.deepEqual((await client.readLog(log, { entryKey: "other", fromIndex: 3n })).entries, []);
+});
+
+test("the transaction proves the numbered entries that are deleted before their proof", async (t) => {
+  const log = unique();
+  const { url } = await node<quorate.JsonObject>(t, async (method, params) => {
+    const answer = await fetch(urls[0]!, {
+      method: "POST",
+      headers: { "Content-Type": "application/json" },
+      body: JSON.stringify({ jsonrpc: "2.0", id: 1, method, params }),
+    });
+    if (method === "log.appendBatch") await writer.call("log.trim", { log, before: 3n });
+    return { ...((await answer.json()) as object), id: undefined };
+  });
+  const entries = ["a", "b", "c"].map((data) => ({ data, entryKey: data }));
+  assert.equal((await new quorate.Client(url, { genesis }).appendAll(log, entries)).at(-1)?.index, 3n);
 });
 
 test("an append demands the revision of a log's terms", async () => {

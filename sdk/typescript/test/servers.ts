@@ -21,11 +21,16 @@ export function answer(body: object): RequestListener {
   return (_, response) => response.end(JSON.stringify(body));
 }
 
+type Body = object | undefined;
+
 /** A node that drops the connection if it has no answer. */
-export function node(t: TestContext, answer: (method: string, params: Record<string, number>) => object | undefined) {
+export function node<P = Record<string, number>>(
+  t: TestContext,
+  answer: (method: string, params: P) => Body | Promise<Body>,
+) {
   return serve(t, async (request, response) => {
-    const { method, params } = (await json(request)) as { method: string; params: Record<string, number> };
-    const body = answer(method, params);
+    const { method, params } = (await json(request)) as { method: string; params: P };
+    const body = await answer(method, params);
     if (body) response.end(JSON.stringify(body));
     else response.destroy();
   });

@@ -11,7 +11,7 @@ import {
   type ApprovalQuery,
   type Genesis,
 } from "@quorate/client";
-import { readRange } from "#internal/receipt/range";
+import { readRange, readSelection } from "#internal/receipt/range";
 
 interface Verdict {
   verdict: string;
@@ -23,6 +23,7 @@ interface Verdict {
   lapse?: string;
   missing?: readonly string[];
   range?: string;
+  selection?: string;
   entries?: string[];
 }
 
@@ -103,9 +104,22 @@ export function summary({
   lapse,
   missing,
   range,
+  selection,
   entries,
 }: Verdict): string {
-  return [verdict, check, block, cause, attempt, status, lapse, missing?.join(), range, entries?.join()]
+  return [
+    verdict,
+    check,
+    block,
+    cause,
+    attempt,
+    status,
+    lapse,
+    missing?.join(),
+    range,
+    selection && `selection ${selection}`,
+    entries?.join(),
+  ]
     .filter(Boolean)
     .join(" ");
 }
@@ -115,11 +129,12 @@ export function judge(given: Case): Verdict {
   try {
     if (given.policy === undefined) {
       const { block, claim } = verifyAnyReceipt(genesis, receiptOf(given), pin);
-      const range = readRange(claim, block.chain);
+      const range = readSelection(claim, block.chain);
       return {
         verdict: "proven",
         block: `${block.height}:${block.id}`,
-        range: range && `${range.log} ${range.oldest} ${range.newest}`,
+        [readRange(claim, block.chain) ? "range" : "selection"]:
+          range && `${range.log} ${range.oldest} ${range.newest}`,
         entries: range?.entries.map(({ index, hash }) => `${index}:${toHex(hash)}`),
       };
     }

@@ -11,7 +11,7 @@ import { requireSchema, tryDecode } from "../protobuf.js";
 import { tableOf } from "./claims.js";
 import { contentFacts, type ContentFacts } from "./content.js";
 import { readDecision, type DecisionFacts } from "./decision.js";
-import { answers, readRange, requireRangeQuery, type LogRange, type OpenRangeQuery } from "./range.js";
+import { answers, readRange, readSelection, requireRangeQuery, type LogRange, type OpenRangeQuery } from "./range.js";
 import { verifyAnyReceipt, type Pin, type Proven } from "./verify.js";
 
 /** The result of a transaction that a block has executed. */
@@ -56,19 +56,21 @@ export function verifyKey(genesis: Genesis, receipt: Uint8Array, key: string, pi
 
 /**
  * Proves consecutive entries of a log from `fromIndex` on, or else from the oldest. There may be fewer than `limit`,
- * but none only if it is proven that the log ends before that index.
+ * but none only if it is proven that the log ends before that index. With `entryKey`, it proves entries with that key,
+ * **but not that none is left out**.
  * @throws `ReceiptRefusedError`
  */
 export function verifyLog(genesis: Genesis, receipt: Uint8Array, query: OpenRangeQuery, pin?: Pin): Proven<LogRange> {
   requireRangeQuery(query);
   const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
-  const range = readRange(claim, block.chain);
+  const isByKey = query.entryKey !== undefined;
+  const range = (isByKey ? readSelection : readRange)(claim, block.chain);
   check(
     "claim",
     range && answers(range, query),
     "it does not prove the entries that you asked for: check the log, index and limit, or ask another node",
   );
-  return { block, ...range };
+  return { block, ...range, previousHash: isByKey ? undefined : range.previousHash };
 }
 
 /**

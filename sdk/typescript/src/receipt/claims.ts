@@ -33,7 +33,7 @@ export function checkClaim(claim: Claim, header: Header, schemes: Scheme[]): voi
     if (claim.content) checkContent(claim.content, claim.result.transactionId, header.chain, schemes);
   } else if (claim.kind === "entries") {
     for (const entry of claim.entries) prove(entry, header);
-    checkLinks(claim.predecessors, claim.entries.at(-1)!);
+    checkLinks(claim);
   } else {
     proveWithParts(claim.entry, header);
     if (claim.kind === "unexecuted") proveGaps(claim);

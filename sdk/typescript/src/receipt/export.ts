@@ -1,24 +1,31 @@
 // log.md, Export.
-import { requireBytes, requireObject, requireType } from "../arguments.js";
+import { requireBigInt, requireBytes, requireObject, requireType } from "../arguments.js";
 import { equal, MIB } from "../bytes.js";
 import { check } from "../errors.js";
 import { requireGenesis, type Genesis } from "../genesis.js";
 import { EXPORT_LINE, readRange, requireLogName, type LogEntry } from "./range.js";
 import { verifyAnyReceipt, type Pin, type Proven } from "./verify.js";
 
-/** A file has the entries from `first` to `last`, which include all that the log had in the proven block. */
+/** A file has the entries from `first` to `last`. */
 export interface LogExport {
   log: string;
-  /** The entries before this one had been deleted. */
   first: bigint;
   /** It is below `first` if there are no entries. */
   last: bigint;
+  /** The oldest index that the log had in the proven block. The entries before it had been deleted. */
+  oldest: bigint;
+  /** Whether the file has all that the log had in that block. Only `fromIndex` or `toIndex` lets it be false. */
+  isWhole: boolean;
 }
 
 /** Options of {@link verifyExport}. */
 export interface ExportOptions {
   /** The full name of the log that the file must have. Without it, look at the result's `log`. */
   log?: string;
+  /** Accepts a file that begins at any index up to this one. */
+  fromIndex?: bigint;
+  /** Accepts a file that reaches this index, even if the log goes on. */
+  toIndex?: bigint;
   pin?: Pin;
   /** Gets each entry as soon as it is proven, and may return a promise. Only the result says that none is missing. */
   onEntry?: (entry: LogEntry) => unknown;
@@ -27,7 +34,7 @@ export interface ExportOptions {
 const DAMAGED = "the file is cut off or damaged";
 
 /**
- * Proves that a file of `quorate log export` has a whole log. It holds one receipt at a time in memory.
+ * Proves that a file of `quorate log export` has a whole log, or the part that the options name. It holds one receipt at a time in memory.
  * @param file - the content in pieces, such as a stream of Node.js
  * @throws `ReceiptRefusedError`
  */
@@ -40,17 +47,25 @@ export async function verifyExport(
   const isSequence = typeof file === "object" && file && (Symbol.asyncIterator in file || Symbol.iterator in file);
   requireType(isSequence && !ArrayBuffer.isView(file), "the file", file, "createReadStream(path), or [bytes]");
   requireObject("the argument with the options", options);
-  const { log, pin, onEntry } = options;
+  const { log, fromIndex, toIndex, pin, onEntry } = options;
+  if (fromIndex !== undefined) requireBigInt("fromIndex", fromIndex);
+  if (toIndex !== undefined) requireBigInt("toIndex", toIndex);
   requireType(onEntry === undefined || typeof onEntry === "function", "onEntry", onEntry, "a function");
   if (log !== undefined) requireLogName(log);
-  let whole: (Proven<LogExport> & { newest: bigint; hash: Uint8Array }) | undefined;
+  let whole: (Proven<Omit<LogExport, "isWhole">> & { newest: bigint; hash: Uint8Array }) | undefined;
   for await (const receipt of receiptsOf(file)) {
     const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
     const range = readRange(claim, block.chain);
     check("export", range, "a receipt of the file is not about a log");
     const { entries, oldest, newest, previousHash } = range;
-    whole ??= { block, log: range.log, first: oldest, last: oldest - 1n, newest, hash: previousHash! };
+    const first = fromIndex === undefined ? oldest : (entries[0]?.index ?? oldest);
+    whole ??= { block, log: range.log, first, last: first - 1n, oldest, newest, hash: previousHash! };
     check("claim", whole.log === (log ?? whole.log), `the file is about the log ${whole.log}, and not ${log}`);
+    check(
+      "export",
+      whole.first <= (fromIndex ?? whole.first),
+      `the file lacks entry ${fromIndex}: it begins at ${whole.first}`,
+    );
     const next = whole.last + 1n;
     const continues = entries[0] ? entries[0].index === next : next > whole.newest;
     check("export", range.log === whole.log && continues, `entry ${next} of ${whole.log} is missing`);
@@ -61,8 +76,10 @@ export async function verifyExport(
     }
   }
   check("export", whole, DAMAGED);
-  check("export", whole.last >= whole.newest, `the file ends before entry ${whole.last + 1n} of ${whole.log}`);
-  return { block: whole.block, log: whole.log, first: whole.first, last: whole.last };
+  const { block, first, last, oldest, newest } = whole;
+  check("export", last >= (toIndex ?? last), `the file lacks entry ${toIndex}: it ends at ${last}`);
+  check("export", toIndex !== undefined || last >= newest, `the file ends before entry ${last + 1n} of ${whole.log}`);
+  return { block, log: whole.log, first, last, oldest, isWhole: first === oldest && last >= newest };
 }
 
 async function* receiptsOf(file: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): AsyncGenerator<Uint8Array> {

@@ -35,7 +35,7 @@ export interface SignedContent {
 /** What a receipt states, with the proof. */
 export type Claim =
   | { kind: "entry"; entry: wire.EntryClaim }
-  | { kind: "entries"; entries: wire.EntryClaim[]; predecessors: Uint8Array[] }
+  | { kind: "entries"; entries: wire.EntryClaim[]; predecessors: Uint8Array[]; runs: wire.Run[] }
   | { kind: "executed"; result: TransactionResult; proof: wire.ExecutionClaim; content?: SignedContent }
   | { kind: "unexecuted"; id: Uint8Array; expiryMillis: bigint; entry: wire.EntryClaim; gaps: StateProof[] };
 
@@ -138,7 +138,13 @@ function readClaim(claim: wire.Receipt["claim"]): Claim {
       }
       within("the number of predecessors", claim.value.predecessors.length, 0, 8192);
       for (const { length } of claim.value.predecessors) within("the size of a predecessor", length, 0, MIB);
-      return { kind: "entries", entries: claim.value.entries, predecessors: claim.value.predecessors };
+      checkRuns(claim.value.runs);
+      return {
+        kind: "entries",
+        entries: claim.value.entries,
+        predecessors: claim.value.predecessors,
+        runs: claim.value.runs,
+      };
     case "execution":
       within("the index", claim.value.index, 0, 2 ** 31 - 1);
       within("the number of siblings", claim.value.siblings.length, 0, 31);
@@ -159,6 +165,16 @@ function readClaim(claim: wire.Receipt["claim"]): Claim {
       gaps.forEach(checkProof);
       return { kind: "unexecuted", id, expiryMillis: expiry, entry, gaps };
     }
+  }
+}
+
+function checkRuns(runs: wire.Run[]): void {
+  within("the number of values in all runs", runs.flatMap(({ values }) => values).length, 0, 8192);
+  for (const { values, siblings } of runs) {
+    wellFormed(values.length > 0, "a run has no value");
+    for (const { length } of values) within("the size of a value", length, 0, MIB);
+    within("the number of siblings", siblings.length, 0, 63);
+    checkHashes(siblings);
   }
 }
 

@@ -30,12 +30,17 @@ export function stateRoot(path: Uint8Array, value: Uint8Array | undefined, proof
 }
 
 /** The root of an RFC 6962 tree, if the audit path fits the index and the size. */
-export function listRoot(leaf: Uint8Array, index: number, size: number, siblings: Uint8Array[]): string | undefined {
+export function listRoot(
+  leaf: Uint8Array,
+  index: number | bigint,
+  size: number | bigint,
+  siblings: Uint8Array[],
+): string | undefined {
   if (index >= size) return undefined;
   const unused = [...siblings];
   let node = hash(LEAF, leaf);
-  for (let position = index, last = size - 1; last > 0; position >>= 1, last >>= 1) {
-    const isLeft = position % 2 === 0;
+  for (let position = BigInt(index), last = BigInt(size) - 1n; last > 0n; position >>= 1n, last >>= 1n) {
+    const isLeft = position % 2n === 0n;
     if (isLeft && position === last) continue; // It has no sibling on this level.
     const sibling = unused.shift();
     if (!sibling) return undefined;

@@ -1,19 +1,28 @@
 // log.md, Entries and Receipts.
 import { requireBigInt, requireObject, requireText } from "../arguments.js";
-import { bytesOf, equal, hash } from "../bytes.js";
+import { bytesOf, equal, hash, toHex, type Content } from "../bytes.js";
 import { check, wellFormed } from "../errors.js";
 import { EntrySchema, LogSchema, type Entry } from "../gen/quorate/log_pb.js";
-import type { EntryClaim } from "../gen/quorate/wire_pb.js";
+import type { EntryClaim, Run } from "../gen/quorate/wire_pb.js";
 import { positionText } from "../position.js";
-import { decodeCanonical, tryDecodeCanonical } from "../protobuf.js";
+import { tryDecodeCanonical } from "../protobuf.js";
 import type { Claim } from "./form.js";
+import { listRoot } from "./merkle.js";
 
 /** An entry of a log. */
 export interface LogEntry {
   /** Its place in the log, from 1. */
   index: bigint;
   data: Uint8Array;
-  /** The id that it was appended with, if any. */
+  /** The key by which readers can select it, if any. */
+  entryKey?: Uint8Array;
+  /** Its headers in their order, if it has any. */
+  headers?: { name: string; value: Uint8Array }[];
+  /** The producer that has numbered it, if any. */
+  producer?: string;
+  /** The number that the producer has given it. */
+  sequence?: bigint;
+  /** The id that it was appended with, if any. That of a temporary producer's entry is `PRODUCER-N`. */
   id?: string;
   member: string;
   /** The address of the key that signed the append. */
@@ -26,7 +35,7 @@ export interface LogEntry {
   position: string;
 }
 
-/** Consecutive entries of a log, which may be none. */
+/** Consecutive entries of a log, or those with one key. There may be none. */
 export interface LogRange {
   log: string;
   /** The lowest index that was not trimmed. */
@@ -36,12 +45,15 @@ export interface LogRange {
   entries: LogEntry[];
   /** In hex. */
   chainId: string;
-  /** The running hash before the first entry or, if there is none, that of `newest`. An unverified read may lack it. */
+  /** The running hash before the first entry or, if there is none, that of `newest`. An unverified read may lack it, and a read by key does. */
   previousHash?: Uint8Array;
 }
 
-/** Asks for at most `limit` entries of the log `MEMBER/NAME` or `@NAME`. A receipt has at most 8,192. */
-export type RangeQuery = { log: string; fromIndex: bigint; limit: number };
+/**
+ * Asks for at most `limit` entries of the log `MEMBER/NAME` or `@NAME`. A receipt has at most 8,192. With `entryKey`, it
+ * asks for up to 1,000 entries with that key, and **nothing proves that none is left out**.
+ */
+export type RangeQuery = { log: string; fromIndex: bigint; limit: number; entryKey?: Content };
 
 /** Without `fromIndex`, it asks for the oldest entries that the log has when the request arrives. */
 export type OpenRangeQuery = Omit<RangeQuery, "fromIndex"> & { fromIndex?: bigint };
@@ -51,18 +63,34 @@ export const MAX_RECEIPT_ENTRIES = 8192;
 export const EXPORT_LINE = bytesOf("quorate log export 1\n");
 
 const FULL_NAME = /^(@|[\w.-]{1,64}\/)[\w.-]{1,64}$/;
+const LOGS = "log/logs";
 const ENTRIES = "log/entries";
 
 const ENTRY_DOMAIN = bytesOf("quorate.log.entry.v1");
 
-const runningHash = (entry: Uint8Array) => hash(ENTRY_DOMAIN, entry);
+type EntriesClaim = Extract<Claim, { kind: "entries" }>;
 
-/** The check of the links and the reading of the range both need every entry, and decoding is most of their work. */
-const decoded = new WeakMap<Uint8Array, Entry | undefined>();
+/** The check of the links and the reading of the range both need every entry, and this is most of their work. */
+const known = new WeakMap<Uint8Array, { entry?: Entry; hash: Uint8Array }>();
 
-function decodeEntry(bytes?: Uint8Array): Entry | undefined {
-  if (bytes && !decoded.has(bytes)) decoded.set(bytes, tryDecodeCanonical(EntrySchema, bytes));
-  return bytes && decoded.get(bytes);
+/** The entry, if the value is a canonical one, and the running hash. */
+function readValue(bytes: Uint8Array): { entry?: Entry; hash: Uint8Array } {
+  let value = known.get(bytes);
+  if (!value) {
+    value = { entry: tryDecodeCanonical(EntrySchema, bytes), hash: hash(ENTRY_DOMAIN, bytes) };
+    known.set(bytes, value);
+  }
+  return value;
+}
+
+/** The id of a numbered entry, if its producer is a temporary one (log.md, Temporary producers). */
+export function idOfNumber(producer: string, sequence: bigint): string | undefined {
+  return producer.startsWith("auto:") ? `${producer}-${sequence}` : undefined;
+}
+
+export function requireEntryKey(what: string, key: Content): void {
+  const { length } = bytesOf(key, what);
+  wellFormed(length >= 1 && length <= 1024, `${what} must have 1 to 1024 bytes`);
 }
 
 /** A node would complete a short name with its own member, and so choose the log. */
@@ -76,7 +104,8 @@ export function requireLogName(log: string): void {
 
 export function requireRangeQuery(query: OpenRangeQuery): void {
   requireObject("the query", query);
-  const { log, fromIndex = 1n, limit } = query;
+  const { log, fromIndex = 1n, limit, entryKey } = query;
+  if (entryKey !== undefined) requireEntryKey("entryKey", entryKey);
   requireLogName(log);
   requireBigInt("fromIndex", fromIndex);
   wellFormed(fromIndex >= 1n, "fromIndex must be at least 1");
@@ -84,66 +113,101 @@ export function requireRangeQuery(query: OpenRangeQuery): void {
 }
 
 /** receipts.md, Several entries. */
-export function checkLinks(predecessors: Uint8Array[], last: EntryClaim): void {
-  for (const [i, earlier] of predecessors.entries()) {
-    const later = last.kind === ENTRIES && decodeEntry(predecessors[i + 1] ?? last.value);
-    const isLinked = later && equal(later.previousHash, runningHash(earlier));
-    check("links", isLinked, "the hashes do not link the entries: one was changed, left out or moved");
+export function checkLinks({ entries, predecessors, runs }: EntriesClaim): void {
+  if (predecessors.length > 0) {
+    const { kind, value } = entries.at(-1)!;
+    check("links", kind === ENTRIES && value, UNLINKED);
+    checkChain([...predecessors, value]);
+  }
+  if (runs.length > 0) checkRuns(runs, entries[0]!);
+}
+
+const UNLINKED = "the hashes do not link the entries: one was changed, left out or moved";
+
+function checkChain(values: Uint8Array[]): void {
+  for (let i = 1; i < values.length; i++) {
+    const later = readValue(values[i]!).entry;
+    check("links", later && equal(later.previousHash, readValue(values[i - 1]!).hash), UNLINKED);
+  }
+}
+
+function checkRuns(runs: Run[], row: EntryClaim): void {
+  const head = row.kind === LOGS ? tryDecodeCanonical(LogSchema, row.value) : undefined;
+  check("links", head?.tree && head.tree.first >= 1n, "the entries come without the tree of a log");
+  const { first, root } = head.tree;
+  for (const { values, siblings } of runs) {
+    checkChain(values);
+    const { entry, hash } = readValue(values.at(-1)!);
+    const reached =
+      entry && entry.index >= first && listRoot(hash, entry.index - first, head.newest + 1n - first, siblings);
+    check("links", reached === toHex(root), "an entry is not in the log's tree");
   }
 }
 
 /** Reads a verified claim, if it is a range. */
 export function readRange(claim: Claim, chainId: string): LogRange | undefined {
-  if (claim.kind !== "entries" || claim.entries.length > 2) return undefined;
+  return claim.kind === "entries" && claim.runs.length > 1 ? undefined : readSelection(claim, chainId);
+}
+
+/** Reads a verified claim, if it is a selection. Its entries are in their order, but may have gaps. */
+export function readSelection(claim: Claim, chainId: string): LogRange | undefined {
+  if (claim.kind !== "entries" || claim.entries.length > (claim.runs.length > 0 ? 1 : 2)) return undefined;
   const [row, last] = claim.entries;
-  if (row?.kind !== "log/logs" || !FULL_NAME.test(row.name)) return undefined;
+  if (row?.kind !== LOGS || !FULL_NAME.test(row.name)) return undefined;
   const log = row.name;
   const absent = { oldest: 1n, newest: 0n, hash: hash("quorate.log.name.v1", log) };
   const head = row.value ? tryDecodeCanonical(LogSchema, row.value) : absent;
-  const entries = last ? readEntries(log, chainId, claim.predecessors, last) : [];
-  if (!head || !entries) return undefined;
-  const previousHash = last
-    ? decodeCanonical(EntrySchema, claim.predecessors[0] ?? last.value!).previousHash
-    : head.hash;
+  if (!head || (last && (last.kind !== ENTRIES || !last.value))) return undefined;
+  const runs = last ? [[...claim.predecessors, last.value!]] : claim.runs.map(({ values }) => values);
+  const entries = readEntries(runs, chainId);
+  if (!entries || (last && last.name !== `${log}/${String(entries.at(-1)!.index).padStart(19, "0")}`)) return undefined;
+  const previousHash = runs[0] ? readValue(runs[0][0]!).entry!.previousHash : head.hash;
   return { log, oldest: head.oldest, newest: head.newest, entries, chainId, previousHash };
 }
 
-function readEntries(
-  log: string,
-  chainId: string,
-  predecessors: Uint8Array[],
-  last: EntryClaim,
-): LogEntry[] | undefined {
-  if (last.kind !== ENTRIES || !last.value) return undefined;
+function readEntries(runs: Uint8Array[][], chainId: string): LogEntry[] | undefined {
   const entries: LogEntry[] = [];
-  for (const encoded of [...predecessors, last.value]) {
-    const entry = decodeEntry(encoded);
-    if (!entry || entry.index < 1n || entry.height < 0n || entry.time < 0n) return undefined;
-    const { index, data, id, member, key, height, time } = entry;
-    const hash = runningHash(encoded);
-    entries.push({
-      index,
-      data,
-      id: id || undefined,
-      member,
-      key,
-      height,
-      timeMillis: time,
-      hash,
-      position: positionText({ chainId, index, hash }),
-    });
+  for (const values of runs) {
+    for (const [i, value] of values.entries()) {
+      const { entry, hash } = readValue(value);
+      const next = (entries.at(-1)?.index ?? 0n) + 1n;
+      if (!entry || entry.height < 0n || entry.time < 0n) return undefined;
+      if (i === 0 ? entry.index < next : entry.index !== next) return undefined;
+      entries.push(logEntry(entry, hash, chainId));
+    }
   }
-  const key = `${log}/${String(entries.at(-1)!.index).padStart(19, "0")}`;
-  return last.name === key && areConsecutive(entries, entries[0]!.index) ? entries : undefined;
+  return entries;
 }
 
-function areConsecutive(entries: LogEntry[], from: bigint): boolean {
-  return entries.every(({ index }, i) => index === from + BigInt(i));
+function logEntry(entry: Entry, hash: Uint8Array, chainId: string): LogEntry {
+  const { index, data, entryKey, headers, producer, sequence, id, member, key, height, time } = entry;
+  return {
+    index,
+    data,
+    entryKey: entryKey.length > 0 ? entryKey : undefined,
+    headers: headers.length > 0 ? headers.map(({ name, value }) => ({ name, value })) : undefined,
+    producer: producer || undefined,
+    sequence: producer ? sequence : undefined,
+    id: id || idOfNumber(producer, sequence),
+    member,
+    key,
+    height,
+    timeMillis: time,
+    hash,
+    position: positionText({ chainId, index, hash }),
+  };
 }
 
-/** Whether a range is the one that was asked for. It may be empty only if the log ends before `fromIndex`. */
+/** Whether these are the entries that were asked for. Without a key, there may be none only if the log ends before `fromIndex`. */
 export function answers({ log, oldest, newest, entries }: LogRange, query: OpenRangeQuery): boolean {
   const { fromIndex = oldest } = query;
   if (log !== query.log || entries.length > query.limit) return false;
-  return entries.length === 0 ? newest < fromIndex : areConsecutive(entries, fromIndex);
+  if (query.entryKey !== undefined) {
+    const wanted = bytesOf(query.entryKey);
+    return entries.every(
+      ({ index, entryKey }, i) =>
+        index > (entries[i - 1]?.index ?? fromIndex - 1n) && entryKey && equal(entryKey, wanted),
+    );
+  }
+  return entries.length === 0 ? newest < fromIndex : entries.every(({ index }, i) => index === fromIndex + BigInt(i));
 }

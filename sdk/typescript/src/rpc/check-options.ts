@@ -3,8 +3,9 @@ import { requireBigInt, requireInteger, requireObject, requireText, requireType 
 import { bytesOf } from "../bytes.js";
 import { wellFormed } from "../errors.js";
 import { requireGenesis } from "../genesis.js";
-import { MAX_RECEIPT_ENTRIES } from "../receipt/range.js";
+import { MAX_RECEIPT_ENTRIES, requireEntryKey } from "../receipt/range.js";
 import { requirePin } from "../receipt/verify.js";
+import { MAX_ID_BYTES } from "./new-entry.js";
 
 type Check = (name: string, value: never) => void;
 
@@ -32,13 +33,14 @@ const oneOf =
 const CHECKS: Record<string, Check> = {
   bufferSize: within(1, Infinity),
   consistency: oneOf("bounded", "stale", "linearizable"),
+  entryKey: requireEntryKey,
   from: oneOf("oldest", "now"),
   fromHeight: atLeast(0n),
   fromIndex: atLeast(1n),
   genesis: (_, genesis) => requireGenesis(genesis),
   id(name, id: string) {
     requireText(name, id);
-    wellFormed(bytesOf(id).length <= 64, "id must have at most 64 bytes");
+    wellFormed(bytesOf(id).length <= MAX_ID_BYTES, `id must have at most ${MAX_ID_BYTES} bytes`);
   },
   ifExists: ofType("boolean"),
   ifIndex: atLeast(1n),

@@ -2,7 +2,7 @@ import { create, type MessageInitShape } from "@bufbuild/protobuf";
 import { signatureText } from "../approvals/signature.js";
 import { callOf, type Statement } from "../approvals/statement.js";
 import { requireBigInt, requireBytes, requireId, requireInteger, requireObject, requireText } from "../arguments.js";
-import { toHex, type Content } from "../bytes.js";
+import type { Content } from "../bytes.js";
 import { decodeHeader, type Header } from "../consensus.js";
 import { wellFormed } from "../errors.js";
 import { CallSchema, VersionSchema, type VoteSignature } from "../gen/quorate/approvals_pb.js";
@@ -13,16 +13,19 @@ import { requireFieldTypes } from "../protobuf.js";
 import { verifyKey } from "../receipt/answers.js";
 import { requireLogName, type LogEntry, type LogRange } from "../receipt/range.js";
 import type { Proven } from "../receipt/verify.js";
-import { anyObject, bytes, map, openObject, optional, uint63 } from "../shape.js";
+import { anyObject, bytes, map, openObject, uint63 } from "../shape.js";
 import type { SignedTransaction } from "../transaction.js";
 import { checkOptions } from "./check-options.js";
 import { TransportError } from "./errors.js";
 import { withFailover, type Call } from "./failover.js";
-import { appendAll, appendOne, type AppendOutcome, type NewEntry } from "./log-append.js";
+import { appendAll, appendOne, type AppendOutcome } from "./log-append.js";
+import { findInLog } from "./log-find.js";
 import { follow, givenPosition } from "./log-follow.js";
 import { readPage } from "./log-read.js";
 import { logTerms, type Appended, type LogTerms } from "./logs.js";
 import { messageJson } from "./message-json.js";
+import { openProducer, type NamedProducer } from "./named-producer.js";
+import type { NewEntry } from "./new-entry.js";
 import { Nodes, type NodeAddress } from "./nodes.js";
 import type {
   AppendAllOptions,
@@ -31,12 +34,14 @@ import type {
   ClientOptions,
   FindOptions,
   FollowLogOptions,
+  OpenProducerOptions,
   ReadLogOptions,
   ReceiptOptions,
   VerifiedReadOptions,
   WaitOptions,
 } from "./options.js";
-import { prove, proveIndexOf, receiptCall, requireOwnChain, trustOf, type About } from "./proving.js";
+import type { Params } from "./params.js";
+import { prove, receiptCall, requireOwnChain, type About } from "./proving.js";
 import { submission, type Submission } from "./submission.js";
 import { Subscription, type Filter, type Notification, type SubscribeOptions } from "./subscription.js";
 
@@ -45,8 +50,6 @@ const MAX_CLOCK_LEAD_MILLIS = 60_000n;
 
 const heightOfEffect = map(openObject({ height: uint63 }), ({ height }) => height);
 const head = map(openObject({ header: map(bytes, decodeHeader) }), ({ header }) => header);
-
-const found = openObject({ index: optional(uint63) });
 
 /** The time from which a lifetime counts. A node that is far ahead counts as failed, so that the next one is asked. */
 const currentTime = map(head, ({ timeMillis }) => {
@@ -76,7 +79,7 @@ export class Client {
   async call(method: string, params: JsonObject = {}, options: CallOptions = {}): Promise<JsonObject> {
     requireText("the method", method);
     requireObject("the argument with the parameters", params);
-    return this.#request({ method, params, result: anyObject }, options);
+    return this.#request({ method, params, result: anyObject, isPlain: true }, options);
   }
 
   /** The node's latest final header. It is unproven, so do not use it as a pin. */
@@ -94,7 +97,7 @@ export class Client {
   /** Submits a transaction and waits for it. **Check the status.** It is safe to repeat this at any node. */
   async submit(transaction: SignedTransaction, options: WaitOptions = {}): Promise<Submission> {
     requireBytes("the field bytes of the transaction", transaction?.bytes);
-    return this.#status("tx.submit", (waitMillis) => ({ transaction: toHex(transaction.bytes), waitMillis }), options);
+    return this.#status("tx.submit", (waitMillis) => ({ transaction: transaction.bytes, waitMillis }), options);
   }
 
   /** Waits for a transaction without submitting it. */
@@ -148,8 +151,8 @@ export class Client {
 
   /**
    * Has a node sign an append to the log `MEMBER/NAME` or `@NAME`, and waits until it is final. **Check the outcome.**
-   * If the answer is lost, an append with an id is repeated at the other nodes of the same member, and no other append
-   * is repeated. An error has `outcomeUnknown` if the entry may have been appended nevertheless.
+   * If the answer is lost, the append is repeated at the other nodes of the same member. An error has `outcomeUnknown` if
+   * the entry may have been appended nevertheless. If you gave no id, repeat the append with the error's `id`.
    * With a genesis, the outcome is proven, except for `height`, `txId`, `created`, and whether it was a repetition.
    * @throws `UnprovenAppendError`
    */
@@ -161,7 +164,7 @@ export class Client {
    * Appends entries in their order, and returns an outcome for each. All are checked before any is sent. They then travel
    * in batches of up to 4,096, each of which is proven like one append. Entries of other writers may come between them.
    * No entry gets into the log without all before it, except after a conflict with an append that the node does not know
-   * yet.
+   * yet. If no entry has an id, up to four batches are under way at once.
    * @throws `IncompleteAppendError`, which has the outcomes too
    */
   appendAll(log: string, entries: Iterable<NewEntry>, options: AppendAllOptions = {}): Promise<AppendOutcome[]> {
@@ -169,13 +172,28 @@ export class Client {
   }
 
   /**
+   * Creates a named producer of the node's member, or takes it over from any earlier process, whose appends then fail with
+   * `PRODUCER_FENCED`. It needs version 3 of the module. With a genesis, its last number is proven.
+   * @param name - 1 to 256 of the characters `A-Z a-z 0-9 . _ -`
+   */
+  openProducer(log: string, name: string, options: OpenProducerOptions = {}): Promise<NamedProducer> {
+    return openProducer(this.#nodes, log, name, options);
+  }
+
+  /**
    * Reads consecutive entries of the log `MEMBER/NAME` or `@NAME`. There are none only if it ends before the first one.
-   * If it is verified, the result has the proven `block`.
+   * With `entryKey`, it reads only those with that key. Pass `next` as `fromIndex` to go on. If it is verified, the result
+   * has the proven `block`.
    * @throws `HistoryChangedError`, `BehindPositionError`, `TrimmedError` or `ReceiptRefusedError`
    */
-  async readLog(log: string, options: ReadLogOptions): Promise<LogRange & { block?: Header }> {
+  async readLog(log: string, options: ReadLogOptions): Promise<LogRange & { next: bigint; block?: Header }> {
     checkOptions(options);
-    return readPage(this.#nodes, log, givenPosition(options), options);
+    const { entryKey, fromIndex, after } = options;
+    wellFormed(entryKey === undefined || after === undefined, "a read by key cannot check a position: pass fromIndex");
+    const position = entryKey !== undefined && fromIndex === undefined ? undefined : givenPosition(options);
+    const page = await readPage(this.#nodes, log, position, options);
+    const end = position && position.index > page.newest ? position.index : page.newest;
+    return { ...page, next: (page.entries.at(-1)?.index ?? end) + 1n };
   }
 
   /**
@@ -198,24 +216,12 @@ export class Client {
 
   /**
    * The index of the entry that a member has appended with an id, or nothing. Pass it to {@link readLog} for the entry,
-   * or to {@link receipt} for its receipt. With a genesis, either result is proven.
+   * or to {@link receipt} for its receipt. With a genesis, an index is proven while the log has that entry. Once version 3
+   * of the module has appended to the log, any other result is the node's word.
    * @throws `ReceiptRefusedError`
    */
-  async findInLog(log: string, id: string, options: FindOptions): Promise<bigint | undefined> {
-    checkOptions(options);
-    const { member, minHeight, consistency, signal } = options;
-    requireLogName(log);
-    requireText("the id", id);
-    requireText("the member", member);
-    const verify = trustOf(this.#nodes, options);
-    if (verify !== undefined) {
-      const index = await proveIndexOf(this.#nodes, { log, member, id }, { ...verify, minHeight, consistency, signal });
-      if (index !== undefined) return index;
-    }
-    // Even after a proof of absence, because the node refuses a misspelt log or member.
-    const params = { log, id, member, minHeight, consistency };
-    const { index } = await withFailover(this.#nodes, { method: "log.find", params, result: found, signal });
-    return verify === undefined ? index : undefined;
+  findInLog(log: string, id: string, options: FindOptions): Promise<bigint | undefined> {
+    return findInLog(this.#nodes, log, id, options);
   }
 
   /**
@@ -232,7 +238,7 @@ export class Client {
     return withFailover(this.#nodes, { ...call, signal: options.signal });
   }
 
-  #status(method: string, paramsFor: (waitMillis: number) => JsonObject, options: WaitOptions): Promise<Submission> {
+  #status(method: string, paramsFor: (waitMillis: number) => Params, options: WaitOptions): Promise<Submission> {
     checkOptions(options);
     const { waitMillis = DEFAULT_WAIT_MILLIS, signal } = options;
     const isInconclusive = ({ status }: Submission) => ["pending", "pruned", "unknown"].includes(status);

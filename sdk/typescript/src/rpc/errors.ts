@@ -60,6 +60,9 @@ export abstract class RequestError extends QuorateError {
   /** With `outcomeUnknown`, the member at whose nodes an append with an id can be repeated, if the client has asked. */
   signedBy?: string;
 
+  /** If `appendLog` was called without an id, the one that the client has chosen. Repeat the append with it. */
+  id?: string;
+
   /** The URL of the node that was tried. */
   node?: string;
 }

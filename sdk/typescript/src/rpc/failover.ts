@@ -6,6 +6,7 @@ import { RequestError, RpcCode, RpcError, TransportError } from "./errors.js";
 import { METHOD_KINDS } from "./kinds.js";
 import { blame, type Endpoint, type Nodes } from "./nodes.js";
 import { pause } from "./outage.js";
+import { refusesBase64, writeParams, type Params } from "./params.js";
 import { newRequestId, post, readAnswer, writeRequest } from "./transport.js";
 
 /** How a request moves between the nodes. */
@@ -31,7 +32,10 @@ interface Policy<T> {
 }
 
 export interface Call<T> extends Policy<T> {
-  params: JsonObject;
+  /** A function is called for each node that gets the request. */
+  params: Params | ((node: Endpoint) => Params);
+  /** Whether the parameters and the result are the caller's plain JSON, whose bytes are in hex. */
+  isPlain?: boolean;
   result: Shape<T>;
   /** How long the node may wait before it answers. */
   waitMillis?: number;
@@ -56,7 +60,7 @@ export function withMember<T>(nodes: Nodes, call: Call<T>): Promise<{ result: T;
   const isInconclusive = ({ result }: { result: T }) => call.isInconclusive?.(result) ?? false;
   return tryNodes(nodes, { ...call, isInconclusive }, async (node) => {
     return {
-      result: await exchange({ ...node, chainId: node.chainId ?? chainId }, call),
+      result: await exchange(node, call, node.chainId ?? chainId),
       member: nodes.members.get(node),
     };
   });
@@ -166,12 +170,26 @@ export function isMisdirected(error: unknown): boolean {
   return error instanceof TransportError && error.misdirected;
 }
 
-export async function exchange<T>(node: Endpoint, call: Call<T>): Promise<T> {
-  const { method, params, result, waitMillis = 0, signal } = call;
-  const timeoutMillis = node.timeoutMillis + waitMillis;
-  const id = newRequestId();
-  const answer = await post({ ...node, timeoutMillis }, writeRequest(id, method, params), signal);
-  return readAnswer(node, answer, id, openObject({ result })).result;
+export async function exchange<T>(node: Endpoint, call: Call<T>, chainId = node.chainId): Promise<T> {
+  const { method, result, isPlain, waitMillis = 0, signal } = call;
+  const params = typeof call.params === "function" ? call.params(node) : call.params;
+  const endpoint = { ...node, chainId, lean: !isPlain, timeoutMillis: node.timeoutMillis + waitMillis };
+
+  async function send(json: JsonObject): Promise<T> {
+    const id = newRequestId();
+    const answer = await post(endpoint, writeRequest(id, method, json), signal);
+    return readAnswer(node, answer, id, openObject({ result })).result;
+  }
+
+  if (isPlain) return send(params as JsonObject);
+  const { json, hasBase64 } = writeParams(params, node.dialect.isHexOnly);
+  try {
+    return await send(json);
+  } catch (error) {
+    if (!hasBase64 || !refusesBase64(error)) throw error;
+    node.dialect.isHexOnly = true;
+    return send(writeParams(params, true).json);
+  }
 }
 
 function isNodeSpecific(error: RequestError): boolean {

@@ -47,6 +47,7 @@ export async function* follow(nodes: Nodes, log: string, options: FollowLogOptio
 function requireOptions(options: FollowLogOptions): void {
   checkOptions(options);
   const { fromIndex, after, from, last } = options;
+  wellFormed(Reflect.get(options, "entryKey") === undefined, "a follower gets all entries: pass entryKey to readLog");
   const starts = [fromIndex, after, from, last].filter((start) => start !== undefined);
   wellFormed(starts.length === 1, "pass exactly one of fromIndex, after, from and last");
 }

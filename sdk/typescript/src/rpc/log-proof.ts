@@ -1,24 +1,15 @@
 // Proves what a node says of appends (log.md, Append).
-import { bytesOf, equal } from "../bytes.js";
 import type { Header } from "../consensus.js";
 import { check, QuorateError } from "../errors.js";
-import { ResultSchema } from "../gen/quorate/log_v2_pb.js";
-import { log as logCalls } from "../operations.js";
-import { tryDecode } from "../protobuf.js";
 import { verifyTransactionContent } from "../receipt/answers.js";
 import { MAX_RECEIPT_ENTRIES, type LogEntry } from "../receipt/range.js";
 import { TrimmedError, UnprovenAppendError } from "./errors.js";
+import { appendsOf, type Claimed } from "./log-calls.js";
 import { readPage } from "./log-read.js";
+import { haveSameContent, haveSameName } from "./new-entry.js";
 import type { Nodes } from "./nodes.js";
-import { prove, proveIndexOf, type Trust } from "./proving.js";
+import { prove, proveIndexOf, proveInTree, type Trust } from "./proving.js";
 import { recencyCheck } from "./recency.js";
-
-/** An append, and its result as the node states it. `index` is the number in that result, whatever the outcome. */
-export interface Claimed {
-  call: { data: Uint8Array; id?: string; ifIndex?: bigint; ifRevision?: bigint };
-  outcome: "appended" | "repeated" | "conflict" | "unmet";
-  index: bigint;
-}
 
 export interface ClaimedTransaction {
   txId: string;
@@ -26,7 +17,11 @@ export interface ClaimedTransaction {
   appends: Claimed[];
 }
 
-const isPlaced = ({ outcome }: Claimed) => outcome === "appended" || outcome === "repeated";
+function areSame(a: Claimed, b: Claimed): boolean {
+  const haveSameConditions = a.call.ifIndex === b.call.ifIndex && a.call.ifRevision === b.call.ifRevision;
+  const haveSameResult = a.outcome === b.outcome && a.index === b.index;
+  return haveSameResult && haveSameConditions && haveSameName(a.call, b.call) && haveSameContent(a.call, b.call);
+}
 
 /** Create it before the appends are sent, because the age of their blocks counts from then. */
 export class AppendProof {
@@ -54,14 +49,20 @@ export class AppendProof {
         check("claim", index > after, "the entries are not in the order in which they were sent");
         after = index;
       }
-      const kept = await this.#proveEntries(appends.filter(isPlaced), member, minHeight);
+      const kept = await this.#proveEntries(
+        appends.filter(({ outcome }) => outcome !== "unmet"),
+        member,
+        minHeight,
+      );
       // Only a repetition can have another index than ifIndex, which the transaction must show.
-      const isProven = (append: Claimed) => kept.has(append) && (append.call.ifIndex ?? append.index) === append.index;
+      const isProven = (append: Claimed) =>
+        kept.has(append) && (append.outcome === "conflict" || (append.call.ifIndex ?? append.index) === append.index);
       for (const transaction of transactions) {
         if (!transaction.appends.every(isProven)) await this.#proveResults(transaction);
       }
       for (const append of appends) {
-        if (!isPlaced(append)) await this.#proveRefusal(append, member, minHeight);
+        const isRefused = append.outcome === "conflict" || append.outcome === "unmet";
+        if (isRefused && !kept.has(append)) await this.#proveRefusal(append, member, minHeight);
       }
     } catch (cause) {
       throw cause instanceof QuorateError ? new UnprovenAppendError(cause, member) : cause;
@@ -95,28 +96,23 @@ export class AppendProof {
     return kept;
   }
 
-  #requireEntry(entry: LogEntry, { call }: Claimed, member: string | undefined): void {
-    const hasId = equal(bytesOf(entry.id ?? ""), bytesOf(call.id ?? ""));
-    const isSame = hasId && equal(entry.data, call.data) && entry.member === (member ?? entry.member);
-    check("claim", isSame, `entry ${entry.index} of ${this.log} is not the one that was appended`);
-    // Without an id, only its age tells this entry from an earlier one with the same data.
-    if (!call.id) this.#requireRecent(entry);
+  /** In a conflict, the entry that has the id has other content. */
+  #requireEntry(entry: LogEntry, { call, outcome }: Claimed, member: string | undefined): void {
+    const isNamedAlike = haveSameName(entry, call) && entry.member === (member ?? entry.member);
+    const isRight = isNamedAlike && haveSameContent(entry, call) === (outcome !== "conflict");
+    check("claim", isRight, `entry ${entry.index} of ${this.log} is not the one that was appended`);
   }
 
   /** The transaction may also have the calls of others (consistency.md, Shared transactions). */
   async #proveResults({ txId, height, appends }: ClaimedTransaction): Promise<void> {
     const { nodes, log, trust, signal } = this;
     check("claim", /^[0-9a-f]{64}$/.test(txId), "the node names no transaction");
-    const wanted = appends.map(({ call }) => logCalls.append({ log, ...call }).call);
     const verify = (receipt: Uint8Array) => {
       const proven = verifyTransactionContent(trust.genesis, receipt, { id: txId }, trust.pin);
       check("claim", proven.status === "succeeded", "the transaction has failed");
       let found = 0;
-      for (const [i, { module, call }] of proven.operations.entries()) {
-        const append = appends[found];
-        if (!append || module !== "log" || !equal(call, wanted[found]!)) continue;
-        const result = tryDecode(ResultSchema, proven.results[i]?.result)?.kind;
-        if (result?.case === append.outcome && result.value === append.index) found++;
+      for (const made of proven.operations.flatMap((each, i) => appendsOf(log, each, proven.results[i]?.result))) {
+        if (found < appends.length && areSame(made, appends[found]!)) found++;
       }
       check("claim", found === appends.length, "the transaction has not made these appends with these results");
       return proven;
@@ -130,12 +126,17 @@ export class AppendProof {
     );
   }
 
-  /** The transaction may be another member's. This one must have used the id at that index, or else not at all. */
+  /**
+   * The transaction may be another member's. This one must have used the id at that index, or else not at all.
+   * No receipt shows that for the ids of a log's tree.
+   */
   async #proveRefusal({ call: { id }, outcome, index }: Claimed, member: string | undefined, minHeight: bigint) {
     const { nodes, log, trust, signal } = this;
     if (!id) return;
     check("claim", member, "the node that has refused the append names no member");
-    const used = await proveIndexOf(nodes, { log, member, id }, { ...trust, minHeight, signal });
+    const options = { ...trust, minHeight, signal };
+    if (outcome === "conflict" && (await proveInTree(nodes, log, index, options))) return;
+    const used = await proveIndexOf(nodes, { log, member, id }, options);
     const expected = outcome === "conflict" ? index : undefined;
     check("claim", used === expected, `the refusal does not match how ${member} has used the id`);
   }

@@ -12,7 +12,7 @@ import { exchange, mostHopeful, tryNodes } from "./failover.js";
 import { chainOfError, rangeFor } from "./logs.js";
 import type { Endpoint, Nodes } from "./nodes.js";
 import type { ReadLogOptions } from "./options.js";
-import { receiptCall, trustOf, type Trust } from "./proving.js";
+import { keyParams, receiptCall, trustOf, type Trust } from "./proving.js";
 import { recencyCheck } from "./recency.js";
 
 type Options = Omit<ReadLogOptions, "fromIndex" | "after">;
@@ -31,13 +31,14 @@ export const BEYOND_THE_END = { index: 2n ** 52n };
 
 /** @param after - nothing, to begin with the oldest entry that the log has when the request arrives */
 export async function readPage(nodes: Nodes, log: string, after: LogPosition | undefined, options: Options) {
-  const { limit = MAX_READ_ENTRIES, waitMillis = 0, signal } = options;
+  const { limit = MAX_READ_ENTRIES, waitMillis = 0, entryKey, signal } = options;
   const verify = trustOf(nodes, options);
-  const query = { log, fromIndex: after && after.index + 1n, limit };
+  const query = { log, fromIndex: after && after.index + 1n, limit, entryKey };
   requireRangeQuery(query);
   requireInteger("waitMillis", waitMillis, 0, 30_000);
   if (verify) requireChain(after, verify.genesis.chainId, "the genesis file");
   else requireInteger("the limit of an unverified read", limit, 1, MAX_READ_ENTRIES);
+  if (entryKey !== undefined) requireInteger("the limit of a read by key", limit, 1, MAX_READ_ENTRIES);
   const read = verify === undefined ? believing(query, after, options) : verifying(query, verify, options);
   const isProven = verify && isTrimmed;
   try {
@@ -113,7 +114,7 @@ function callRead(node: Endpoint, query: OpenRangeQuery, options: Options): Prom
   const { waitMillis = 0, minHeight, consistency, signal } = options;
   const params = { log: query.log, from: query.fromIndex, limit: query.limit, waitMillis, minHeight, consistency };
   const result = rangeFor(query);
-  return exchange({ ...node, lean: true }, { method: "log.read", params, result, waitMillis, signal });
+  return exchange(node, { method: "log.read", params: { ...params, ...keyParams(query) }, result, waitMillis, signal });
 }
 
 function requireChain(after: LogPosition | undefined, found: string | undefined, source: string): void {

@@ -2,8 +2,9 @@
 import { bytesOf, fromHex } from "../bytes.js";
 import type { JsonObject } from "../json.js";
 import { positionText } from "../position.js";
-import { answers, type LogRange, type OpenRangeQuery } from "../receipt/range.js";
+import { answers, type LogEntry, type LogRange, type OpenRangeQuery } from "../receipt/range.js";
 import {
+  anyObject,
   boolean,
   bytes,
   hex32,
@@ -13,6 +14,7 @@ import {
   openObject,
   optional,
   text,
+  uint31,
   uint63,
   withDefault,
   type Shape,
@@ -26,9 +28,10 @@ import { RpcError, TransportError } from "./errors.js";
  * - `conflict`: the entry `conflictIndex` has this id and other data.
  * - `unmet`: the entry would have had the index `nextIndex`, and not `ifIndex`.
  *
- * `created` is true if the append has created the log, which a misspelt name does.
+ * `created` is true if the append has created the log, which a misspelt name does. `id` is the one that the client has
+ * chosen, if the call had none.
  */
-export type Appended = { height: bigint; txId: string; created?: boolean } & (
+export type Appended = { height: bigint; txId: string; created?: boolean; id?: string } & (
   | { outcome: "appended" | "repeated"; index: bigint }
   | { outcome: "conflict"; conflictIndex: bigint }
   | { outcome: "unmet"; nextIndex: bigint }
@@ -62,6 +65,8 @@ export interface LogTerms {
   revision?: bigint;
   /** A time until which earlier terms keep new entries too. */
   keptUntilMillis?: bigint;
+  /** The chain's version of the module `log`. A node of release 0.7.0 does not state it. */
+  moduleVersion?: number;
 }
 
 export const logTerms: Shape<LogTerms> = map(
@@ -75,15 +80,33 @@ export const logTerms: Shape<LogTerms> = map(
       revision: optional(uint63),
       keptUntilMillis: optional(uint63),
     }),
+    moduleVersion: optional(uint31),
   }),
-  ({ log }) => log,
+  ({ log, moduleVersion }) => ({ ...log, moduleVersion }),
 );
 
 const runningHash = map(hex32, fromHex);
 
+/** A lean answer has bytes as text in `NAME` if they are UTF-8, and otherwise in `NAMEHex`. */
+function textOrBytes(name: string): Shape<Uint8Array> {
+  return (json, path) => {
+    const { [name]: given, [`${name}Hex`]: hex } = anyObject(json, path);
+    return hex === undefined ? bytesOf(text(given, `${path}.${name}`)) : bytes(hex, `${path}.${name}Hex`);
+  };
+}
+
+const [dataOf, keyOf, valueOf] = [textOrBytes("data"), textOrBytes("entryKey"), textOrBytes("value")];
+
+const header: Shape<{ name: string; value: Uint8Array }> = (json, path) => ({
+  ...openObject({ name: text })(json, path),
+  value: valueOf(json, path),
+});
+
 const entryHead = openObject({
   index: uint63,
-  dataHex: optional(bytes),
+  headers: optional(list(header)),
+  producer: optional(text),
+  sequence: optional(uint63),
   id: optional(text),
   member: text,
   key: bytes,
@@ -92,11 +115,10 @@ const entryHead = openObject({
   hash: runningHash,
 });
 
-const entryText = openObject({ data: map(text, bytesOf) });
-
-const entry: Shape<Omit<ReturnType<typeof entryHead>, "dataHex"> & { data: Uint8Array }> = (json, path) => {
-  const { dataHex, ...rest } = entryHead(json, path);
-  return { ...rest, data: dataHex ?? entryText(json, path).data };
+const entry: Shape<Omit<LogEntry, "position">> = (json, path) => {
+  const given = anyObject(json, path);
+  const hasKey = "entryKey" in given || "entryKeyHex" in given;
+  return { ...entryHead(json, path), data: dataOf(json, path), entryKey: hasKey ? keyOf(json, path) : undefined };
 };
 
 const page = openObject({

@@ -2,6 +2,7 @@ import { requireText, requireType } from "../arguments.js";
 import { FormatError, wellFormed } from "../errors.js";
 import type { Genesis } from "../genesis.js";
 import { isAmbiguous, requireSafeForToken } from "./hosts.js";
+import { ProducerPool } from "./producers.js";
 
 export interface Endpoint {
   url: URL;
@@ -9,8 +10,10 @@ export interface Endpoint {
   timeoutMillis: number;
   /** The only chain whose nodes may execute a request. */
   chainId?: string;
-  /** Asks for each value only once. */
+  /** Asks for each value only once, and for long ones in base64. */
   lean?: boolean;
+  /** Whether this node has refused base64. All copies of the endpoint share this object. */
+  dialect: { isHexOnly: boolean };
   /** Whether any node has ever answered the client. All its endpoints share this object. */
   contact: { hasAnswered: boolean };
 }
@@ -40,6 +43,7 @@ export class Nodes {
   #preferred = 0;
   /** The member for which a node signs, once it has said so. */
   readonly members = new Map<Endpoint, string>();
+  readonly producers = new ProducerPool();
   /** The chain against whose genesis the caller has last asked to verify. */
   verifiedChainId?: string;
 
@@ -60,7 +64,7 @@ export class Nodes {
       const secret = tokenIn(node.token ?? token ?? "");
       const url = parseUrl(node.url.trim());
       if (secret) requireSafeForToken(url, trustedNetwork);
-      return { url, token: secret, timeoutMillis, chainId: genesis?.chainId, contact };
+      return { url, token: secret, timeoutMillis, chainId: genesis?.chainId, contact, dialect: { isHexOnly: false } };
     });
   }
 

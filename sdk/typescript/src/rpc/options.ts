@@ -1,7 +1,9 @@
 // The options of the client and its methods. All of them are part of the package's API.
+import type { Content } from "../bytes.js";
 import type { Genesis } from "../genesis.js";
 import type { Pin } from "../receipt/verify.js";
 import type { BehindPositionError } from "./errors.js";
+import type { EntryContent } from "./new-entry.js";
 
 /** How to call the nodes. */
 export interface ClientOptions {
@@ -63,8 +65,8 @@ export interface VerifyOptions {
 }
 
 /** Options of `Client.appendLog`. */
-export interface AppendOptions extends CallOptions, VerifyOptions {
-  /** 1 to 64 bytes that make it safe to repeat the call, at any node of the same member. */
+export interface AppendOptions extends CallOptions, VerifyOptions, Omit<EntryContent, "data"> {
+  /** 1 to 256 bytes that make it safe to repeat the call, at any node of the same member. By default the client chooses one. */
   id?: string;
   /** Append only if the entry gets this index. */
   ifIndex?: bigint;
@@ -75,10 +77,13 @@ export interface AppendOptions extends CallOptions, VerifyOptions {
 }
 
 /** Options of `Client.appendAll`. */
-export interface AppendAllOptions extends Omit<AppendOptions, "id" | "ifIndex"> {
+export interface AppendAllOptions extends Omit<AppendOptions, "id" | "ifIndex" | "entryKey" | "headers"> {
   /** Use only the nodes of this member. Ids belong to a member, so pass that of an `IncompleteAppendError` to resume. */
   member?: string;
 }
+
+/** Options of `Client.openProducer`. `verify` also applies to the producer's appends. */
+export type OpenProducerOptions = Pick<AppendAllOptions, "member" | "verify" | "signal">;
 
 /** Options of `Client.findInLog`. */
 export interface FindOptions extends Pick<ReadLogOptions, "verify" | "minHeight" | "consistency" | "signal"> {
@@ -86,8 +91,13 @@ export interface FindOptions extends Pick<ReadLogOptions, "verify" | "minHeight"
   member: string;
 }
 
-/** Options of `Client.readLog`. Pass either `fromIndex` or `after`. */
+/** Options of `Client.readLog`. Pass either `fromIndex` or `after`, or else `entryKey`. */
 export interface ReadLogOptions extends Omit<ReceiptOptions, "pin">, VerifyOptions {
+  /**
+   * Reads only the entries with this key, up to 1,000, from `fromIndex` or else the oldest. **Nothing proves that none is
+   * left out.** A wait ends with any new entry.
+   */
+  entryKey?: Content;
   /** The first index, from 1. */
   fromIndex?: bigint;
   /** The `position` of the last entry that you have processed. Of a bare `INDEX`, nothing is checked. */
@@ -102,7 +112,7 @@ export interface ReadLogOptions extends Omit<ReceiptOptions, "pin">, VerifyOptio
 }
 
 /** Options of `Client.followLog`. Pass exactly one of `fromIndex`, `after`, `from` and `last`. */
-export interface FollowLogOptions extends Omit<ReadLogOptions, "waitMillis"> {
+export interface FollowLogOptions extends Omit<ReadLogOptions, "waitMillis" | "entryKey"> {
   /** Begin with the oldest entry that the log still has, or after the newest one when the loop begins. */
   from?: "oldest" | "now";
   /** Begin with this many of the newest entries, or with all if there are fewer. */

@@ -1,7 +1,10 @@
 // Fetches receipts, and accepts only those that are genuine and recent.
+import type { DescMessage, MessageShape } from "@bufbuild/protobuf";
+import { requireType } from "../arguments.js";
+import { bytesOf } from "../bytes.js";
 import { wellFormed } from "../errors.js";
 import type { Header } from "../consensus.js";
-import { PositionSchema } from "../gen/quorate/log_pb.js";
+import { LogSchema, PositionSchema } from "../gen/quorate/log_pb.js";
 import type { Genesis } from "../genesis.js";
 import { schemeNamed } from "../keys.js";
 import { verifyEntry } from "../receipt/answers.js";
@@ -10,6 +13,7 @@ import { bytes, map, openObject } from "../shape.js";
 import { exchange, tryNodes, type Call } from "./failover.js";
 import type { Nodes } from "./nodes.js";
 import type { ReceiptOptions, VerifiedReadOptions, VerifyOptions } from "./options.js";
+import type { Params } from "./params.js";
 import { recencyCheck } from "./recency.js";
 
 /**
@@ -49,7 +53,22 @@ export function requireOwnChain(nodes: Nodes, { chainId }: Genesis): void {
 
 export function receiptCall(about: About, { pin, minHeight, consistency, signal }: ReceiptOptions): Call<Uint8Array> {
   const result = map(openObject({ receipt: bytes }), ({ receipt }) => receipt);
-  return { method: "chain.receipt", params: { ...about, from: pin?.height, minHeight, consistency }, result, signal };
+  for (const [name, value] of Object.entries(about)) {
+    requireType(
+      name === "entryKey" || Object(value) !== value,
+      name,
+      value,
+      "text or a number, and bytes as toHex makes them",
+    );
+  }
+  const params = { ...about, ...keyParams(about), from: pin?.height, minHeight, consistency };
+  return { method: "chain.receipt", params, result, signal };
+}
+
+/** Replaces the key of a query by the parameter that takes any bytes. */
+export function keyParams(about: About): Params {
+  const key = "entryKey" in about ? about.entryKey : undefined;
+  return { entryKey: undefined, entryKeyHex: key === undefined ? undefined : bytesOf(key, "entryKey") };
 }
 
 /** Asks one node after the other. */
@@ -68,15 +87,34 @@ export function prove<T extends { block: Header }>(
   });
 }
 
-/** The index for which a member has used an id, or nothing if it provably has not. */
+/** Whether version 3 of the module has appended this entry, whose id then has no row that a receipt could show. */
+export async function proveInTree(
+  nodes: Nodes,
+  log: string,
+  index: bigint,
+  options: Trust & ReceiptOptions,
+): Promise<boolean> {
+  const { entry } = await proveRow(nodes, { table: "log/logs", key: log }, LogSchema, options);
+  return entry?.tree !== undefined && index >= entry.tree.first;
+}
+
+/** The index for which a member has used an id, or nothing if it provably has not, outside the log's tree. */
 export async function proveIndexOf(
   nodes: Nodes,
   { log, member, id }: Record<"log" | "member" | "id", string>,
   options: Trust & ReceiptOptions,
 ): Promise<bigint | undefined> {
   const row = { table: "log/ids", key: `${log}/${member}/${id}` };
-  const { entry } = await prove(nodes, row, options, (receipt) =>
-    verifyEntry(options.genesis, receipt, { ...row, schema: PositionSchema }, options.pin),
+  return (await proveRow(nodes, row, PositionSchema, options)).entry?.index;
+}
+
+export function proveRow<D extends DescMessage>(
+  nodes: Nodes,
+  row: { table: string; key: string },
+  schema: D,
+  options: Trust & ReceiptOptions,
+): Promise<{ entry?: MessageShape<D> }> {
+  return prove(nodes, row, options, (receipt) =>
+    verifyEntry(options.genesis, receipt, { ...row, schema }, options.pin),
   );
-  return entry?.index;
 }

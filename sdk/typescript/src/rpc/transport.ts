@@ -11,7 +11,7 @@ import type { Endpoint } from "./nodes.js";
 export function urlOf({ url, chainId, lean }: Endpoint): URL {
   const address = new URL(url);
   if (chainId !== undefined) address.search += `${address.search && "&"}chainId=${chainId}`;
-  if (lean) address.search += `${address.search && "&"}lean=true`;
+  if (lean) address.search += `${address.search && "&"}lean=true&bytes=base64`;
   return address;
 }
 

@@ -51,8 +51,6 @@ test("a node is asked for its member once", async (t) => {
 });
 
 for (const [name, first, second, id] of [
-  ["without an id", "acme", "acme", undefined],
-  ["with an empty id", "acme", "acme", ""],
   ["at the only node of a member", "acme", "bolt", "a"],
   ["at a node whose member is unknown", undefined, undefined, "a"],
 ] as const) {
@@ -75,8 +73,8 @@ test("a refusal leaves the outcome unknown only if an earlier node may have sign
 test("ifRevision is sent only if it is given", async (t) => {
   const sent: unknown[] = [];
   const { client } = await node(t, (_, { ifRevision }) => (sent.push(ifRevision), DONE));
-  await client.appendLog("acme/orders", "x", { ifRevision: 3n });
-  await client.appendLog("acme/orders", "x");
+  await client.appendLog("acme/orders", "x", { id: "a", ifRevision: 3n });
+  await client.appendLog("acme/orders", "x", { id: "b" });
   assert.deepEqual(sent, [3, undefined]);
 });
 
@@ -192,23 +190,26 @@ for (const [name, second, expected] of [
   });
 }
 
-const genesis = genesisNamed("log");
-const RANGE = vectors<Case>("receipts.json").find(({ name }) => name === "range: one entry")!;
+const RANGE = vectors<Case>("receipts.json").find(({ name }) => name.startsWith("log 3: the only leaf"))!;
+const genesis = genesisNamed(RANGE.genesis);
 const verify = { maxAgeMillis: 2n ** 62n };
 
 test("with a genesis, an append is believed only if the log has its entry", async (t) => {
-  const [{ id, member, data }] = verifyLog(genesis, receiptOf(RANGE), { log: "@shared", limit: 1 }).entries as [
-    LogEntry,
-  ];
-  const entries = [{ outcome: "appended", index: 1 }];
+  const log = RANGE.range!.split(" ")[0]!;
+  const [entry] = verifyLog(genesis, receiptOf(RANGE), { log, limit: 1 }).entries as [LogEntry];
+  const { id, member, data, entryKey, headers } = entry;
+  const entries = [{ outcome: "appended", index: Number(entry.index) }];
   const result = { member, ...entries[0], entries, ...TRANSACTION, receipt: RANGE.receiptHex };
   const client = new Client((await node(t, () => ({ result }))).url, { genesis });
-  assert.equal((await client.appendLog("@shared", data, { id, verify })).outcome, "appended");
+  const same = { id, entryKey, headers, verify };
+  assert.equal((await client.appendLog(log, data, same)).outcome, "appended");
   const unproven = { name: "UnprovenAppendError", outcomeUnknown: true, message: /not the one that was appended/ };
-  await assert.rejects(client.appendLog("@shared", "other", { id, verify }), unproven);
-  await assert.rejects(client.appendLog("@shared", data, { id: "other", verify }), unproven);
-  await assert.rejects(client.appendLog("@shared", data, { id }), { name: unproven.name, message: /check age/ });
-  const stopped = await client.appendAll("@shared", many(1), { verify }).catch((error) => error);
+  await assert.rejects(client.appendLog(log, "other", same), unproven);
+  for (const other of [{ id: "other" }, { id: undefined }, { entryKey: "other" }, { headers: headers!.slice(1) }]) {
+    await assert.rejects(client.appendLog(log, data, { ...same, ...other }), unproven);
+  }
+  await assert.rejects(client.appendLog(log, data, { id }), { name: unproven.name, message: /check age/ });
+  const stopped = await client.appendAll(log, many(1), { verify }).catch((error) => error);
   assert.deepEqual([statuses(stopped.outcomes), stopped.cause.name], ["u", unproven.name]);
-  assert.equal((await client.appendLog("@shared", "other", { verify: false })).outcome, "appended");
+  assert.equal((await client.appendLog(log, "other", { verify: false })).outcome, "appended");
 });

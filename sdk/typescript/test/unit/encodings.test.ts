@@ -60,7 +60,7 @@ test("version 2 of the log has the defaults of version 1, and a setting of its o
   const given = { expiring: ["@a"] };
   assert.equal(toHex(canonicalSettings("log", 2n, given)), `${toHex(canonicalSettings("log", 1n))}22024061`);
   assert.throws(() => canonicalSettings("log", 1n, given), /expiring/);
-  assert.throws(() => canonicalSettings("log", 3n), /no version 3/);
+  assert.throws(() => canonicalSettings("log", 4n), /no version 4/);
   assert.throws(() => canonicalSettings("kv", 2n), /no version 2/);
 });
 

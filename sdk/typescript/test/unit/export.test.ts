@@ -5,6 +5,8 @@ import { genesisNamed, vectors } from "../support.js";
 
 type Case = Record<"name" | "genesis" | "log" | "verdict" | "exportHex" | "check" | "block" | "range", string> & {
   entries: string[];
+  from?: number;
+  to?: number;
 };
 
 function* inPieces(file: Uint8Array, length: number) {
@@ -14,10 +16,11 @@ function* inPieces(file: Uint8Array, length: number) {
 for (const given of vectors<Case>("exports.json")) {
   test(`export: ${given.name}`, async () => {
     const [genesis, file, { log }] = [genesisNamed(given.genesis), fromHex(given.exportHex), given];
+    const [fromIndex, toIndex] = [given.from, given.to].map((index) => (index ? BigInt(index) : undefined));
     for (const length of [3, file.length]) {
       const entries: string[] = [];
       const onEntry = ({ index, hash }: LogEntry) => entries.push(`${index}:${toHex(hash)}`);
-      const verdict = verifyExport(genesis, inPieces(file, length), { log, onEntry });
+      const verdict = verifyExport(genesis, inPieces(file, length), { log, fromIndex, toIndex, onEntry });
       if (given.verdict === "refused") {
         await assert.rejects(verdict, { check: given.check });
         continue;

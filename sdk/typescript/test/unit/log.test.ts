@@ -5,6 +5,7 @@ import { OperationSchema } from "@quorate/client/proto/chain";
 import { EntrySchema } from "@quorate/client/proto/log";
 import { bytesOf, hash } from "#internal/bytes";
 import { decodeCanonical, encode } from "#internal/protobuf";
+import { readSelection } from "#internal/receipt/range";
 import { error, node } from "../servers.js";
 import { genesisNamed, receiptOf, vectors, type Case } from "../support.js";
 
@@ -69,6 +70,20 @@ test("a read asks for a lean answer, and takes the bytes from the text", async (
     range.entries.map(({ data }) => toHex(data)),
     ["efbbbfc3bc", "ff"],
   );
+});
+
+test("a read by key refuses an entry with another key, or before the first index", async (t) => {
+  const selection = cases.find((given) => given.selection)!;
+  const { client } = await node(t, () => proof(selection.name));
+  const verify = { genesis: genesisNamed(selection.genesis), maxAgeMillis: 2n ** 62n };
+  const proven = verifyAnyReceipt(verify.genesis, receiptOf(selection));
+  const { log, entries } = readSelection(proven.claim, proven.block.chain)!;
+  const { entryKey, index } = entries[0]!;
+  const found = await client.readLog(log, { entryKey, verify });
+  assert.deepEqual([found.entries, found.next], [entries, entries.at(-1)!.index + 1n]);
+  for (const options of [{ entryKey: "other" }, { entryKey, fromIndex: index + 1n }, { fromIndex: index }]) {
+    await assert.rejects(client.readLog(log, { ...options, verify }), { check: "claim" });
+  }
 });
 
 test("a verified read accepts the entries that it asked for, and the proven end of the log", async (t) => {

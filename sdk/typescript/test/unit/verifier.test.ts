@@ -209,6 +209,9 @@ for (const [name, options, status, expected] of [
   ["range: the first entry dropped", "--log @shared --from 1", 1, /^REFUSED at check claim: .* lacks entry 1:/],
   ["range: one entry", "--log @shared --from 1 --to 2", 1, /^REFUSED at check claim: .* lacks entry 2:/],
   ["range: all entries dropped", "--log @shared --to 1", 1, /^REFUSED at check claim: .* lacks entry 1:/],
+  ["log 3: the entries with the key a", "", 0, /^proven: \d+ of the entries 3 to /],
+  ["log 3: the entries with the key a", "--log alice/orders --from 3", 1, /^REFUSED at check claim/],
+  ["log 3: content: a producer is opened, and appends", "", 0, /"log" {"batch":{"log"/],
   ["range: one entry", "--log @other", 1, /^REFUSED at check claim: .* not of @other/],
   ["a transaction that succeeded", "--log @shared", 1, /^REFUSED at check claim: .* not about a log/],
 ] as const) {

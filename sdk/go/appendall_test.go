@@ -10,7 +10,7 @@ import (
 
 func numbered(count int) (entries []NewEntry) {
 	for i := range count {
-		entries = append(entries, NewEntry{fmt.Sprint("id-", i), fmt.Append(nil, i)})
+		entries = append(entries, NewEntry{ID: fmt.Sprint("id-", i), Data: fmt.Append(nil, i)})
 	}
 	return entries
 }
@@ -35,12 +35,12 @@ func TestEntriesKeepTheirOrderBetweenThoseOfAnotherWriter(t *testing.T) {
 }
 
 func TestABatchIsBoundedInEntriesAndBytes(t *testing.T) {
-	large := NewEntry{"large", make([]byte, MaxDataBytes)}
-	equal(t, len(batchOf(testLog, numbered(257), 1)), 256)
-	equal(t, len(batchOf(testLog, append(numbered(2), large), 1)), 2)
-	equal(t, len(batchOf(testLog, []NewEntry{large, large}, 1)), 1)
-	equal(t, len(batchOf(testLog, numbered(5000), maxTransactions)), 4096)
-	equal(t, len(batchOf(testLog, slices.Repeat([]NewEntry{large}, 20), maxTransactions)), 8)
+	large := NewEntry{ID: "large", Data: make([]byte, MaxDataBytes)}
+	equal(t, len(batchOf(testLog, numbered(257), 1, false)), 256)
+	equal(t, len(batchOf(testLog, append(numbered(2), large), 1, false)), 2)
+	equal(t, len(batchOf(testLog, []NewEntry{large, large}, 1, false)), 1)
+	equal(t, len(batchOf(testLog, numbered(5000), maxTransactions, false)), 4096)
+	equal(t, len(batchOf(testLog, slices.Repeat([]NewEntry{large}, 20), maxTransactions, false)), 8)
 }
 
 // sizing connects to a node that takes whole batches, and notes the size of each.
@@ -174,7 +174,11 @@ func TestEntriesThatHaveAlreadyExpiredAreProvenByTheirTransaction(t *testing.T) 
 func TestOneBadEntryKeepsAllFromBeingSent(t *testing.T) {
 	node := newChain().node("alice", nil)
 	client := connect(t, Config{}, node)
-	for _, bad := range []NewEntry{{ID: "id-0"}, {}, {"large", make([]byte, MaxDataBytes+1)}} {
+	for _, bad := range []NewEntry{
+		{ID: "id-0"}, {Sequence: 1}, {Data: make([]byte, MaxDataBytes+1)}, {Key: make([]byte, 1025)},
+		{Data: make([]byte, MaxDataBytes), Key: []byte("k")}, {Headers: []Header{{}}}, {Headers: []Header{{Name: "\xff"}}},
+		{Headers: slices.Repeat([]Header{{Name: "h"}}, 65)},
+	} {
 		matches(t, errorOf(client.AppendAll(t.Context(), testLog, append(numbered(7), bad), nil)), ErrInvalid)
 	}
 	equal(t, node.requests.Load(), 0)

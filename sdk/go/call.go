@@ -14,7 +14,9 @@ var (
 		"chain.head", "chain.receipt", "kv.list", "kv.watch",
 		"log.agreement", "log.find", "log.get", "log.list", "log.read",
 	}
-	signedMethods = []string{"kv.delete", "kv.put", "log.append", "log.appendBatch", "log.attest", "log.share", "log.trim"}
+	signedMethods = []string{
+		"kv.delete", "kv.put", "log.append", "log.appendBatch", "log.attest", "log.openProducer", "log.share", "log.trim",
+	}
 )
 
 // Call calls any method of docs/reference/rpc.md with parameters by name, and decodes its result like [json.Unmarshal].
@@ -38,7 +40,7 @@ func (c *Client) Call(ctx context.Context, method string, arguments map[string]a
 	ctx, cancel := c.withDeadline(ctx)
 	defer cancel()
 	answer, err := c.route(ctx, method, func(ctx context.Context, n *node) (json.RawMessage, error) {
-		return n.request(ctx, method, arguments, false)
+		return n.request(ctx, method, arguments, plain)
 	})
 	if err != nil || result == nil {
 		return err

@@ -58,12 +58,24 @@ func canonical(message protoreflect.Message) (encoded []byte) {
 // isFlat reports whether the library's own encoding is canonical, as it is for the entries of a log.
 func isFlat(message protoreflect.Message) bool {
 	descriptor := message.Descriptor()
+	if descriptor.Oneofs().Len() > 0 || descriptor.ExtensionRanges().Len() > 0 || len(message.GetUnknown()) > 0 {
+		return false
+	}
 	for i := range descriptor.Fields().Len() {
-		if descriptor.Fields().Get(i).Message() != nil {
+		field := descriptor.Fields().Get(i)
+		if field.Message() == nil || !message.Has(field) {
+			continue
+		}
+		if !field.IsList() {
 			return false
 		}
+		for list, at := message.Get(field).List(), 0; at < list.Len(); at++ {
+			if !isFlat(list.Get(at).Message()) {
+				return false
+			}
+		}
 	}
-	return descriptor.Oneofs().Len() == 0 && descriptor.ExtensionRanges().Len() == 0 && len(message.GetUnknown()) == 0
+	return true
 }
 
 // preEncoded replaces a message by one that the library encodes canonically, as it copies unknown fields verbatim.

@@ -43,7 +43,12 @@ func (r *receipt) checkClaim(h header) error {
 	if unexecuted := r.GetUnexecuted(); unexecuted != nil {
 		return checkGaps(unexecuted)
 	}
-	return checkLinks(r.GetEntries().GetPredecessors(), entries[len(entries)-1])
+	predecessors, last := r.GetEntries().GetPredecessors(), entries[len(entries)-1]
+	if (len(predecessors) > 0 && last.Kind != "log/entries") || !areLinked(predecessors, last.Value) ||
+		!all(r.GetEntries().GetRuns(), func(run *wirepb.Run) bool { return commitsTo(entries[0], run) }) {
+		return refuse("links", "an entry was changed, left out or moved")
+	}
+	return nil
 }
 
 func (r *receipt) checkContent(chain Hash) error {
@@ -60,17 +65,29 @@ func (r *receipt) checkContent(chain Hash) error {
 	return nil
 }
 
-func checkLinks(predecessors [][]byte, last *wirepb.EntryClaim) error {
-	next := last.Value
+// areLinked reports whether the running hash of each predecessor is in the entry after it.
+func areLinked(predecessors [][]byte, next []byte) bool {
 	for _, earlier := range slices.Backward(predecessors) {
 		var later logpb.Entry
-		hash := runningHash(earlier)
-		if last.Kind != "log/entries" || !decodeCanonical(next, &later) || !bytes.Equal(later.PreviousHash, hash[:]) {
-			return refuse("links", "an entry was changed, left out or moved")
+		if hash := runningHash(earlier); !decodeCanonical(next, &later) || !bytes.Equal(later.PreviousHash, hash[:]) {
+			return false
 		}
 		next = earlier
 	}
-	return nil
+	return true
+}
+
+// commitsTo reports whether a well-formed run is in the tree of a log's row.
+func commitsTo(row *wirepb.EntryClaim, run *wirepb.Run) bool {
+	var log logpb.Log
+	var last logpb.Entry
+	earlier, encoded := run.Values[:len(run.Values)-1], run.Values[len(run.Values)-1]
+	if row.Kind != "log/logs" || !decodeCanonical(row.Value, &log) || !decodeCanonical(encoded, &last) {
+		return false
+	}
+	first, leaf := log.Tree.GetFirst(), runningHash(encoded)
+	return first >= 1 && within(last.Index, first, log.Newest) && isHash(log.Tree.Root) && areLinked(earlier, encoded) &&
+		provesLeaf(Hash(log.Tree.Root), leaf[:], last.Index-first, log.Newest-first+1, run.Siblings)
 }
 
 // checkGaps applies receipts.md, Transactions that never executed.

@@ -46,6 +46,8 @@ type Client struct {
 	// The indexes of the current nodes. A read that fails over must not change the member that signs the writes.
 	reader, writer atomic.Int32
 
+	producers producerPool
+
 	mutex  sync.Mutex
 	height int64 // of the newest block that was proven
 }

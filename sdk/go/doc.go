@@ -11,6 +11,7 @@
 //   - That a write was refused or has failed, as an [RPCError] says. A node that signs for you can always write what
 //     it likes.
 //   - The member that a node belongs to, unless [AppendOptions] names it, [Appended.Repeated] and [StatusRepeated].
+//   - That [Client.ReadByKey] has left out no entry and, in a log of version 3, that an id is unused.
 //   - That a node is on another chain. This ends a call only if no other node answers.
 //   - That a proven block is the newest. A node can hide what happened within [Config.MaxAge], but never goes back
 //     behind a block that the client has proven before.

@@ -22,8 +22,10 @@ var (
 	// ErrHistoryChanged reports that a position, or every reachable node, is of another chain than the genesis, or
 	// that a log provably has other entries than those before a position. Repeating the call does not help.
 	ErrHistoryChanged = errors.New("the history has changed")
-	// ErrNotFound reports that a log provably has no entry with an id.
+	// ErrNotFound reports that a log has no entry with an id. See [Client.Find] for when that is proven.
 	ErrNotFound = errors.New("no such entry")
+	// ErrProducerFailed reports that an earlier append of a [Producer] has failed. Nothing was sent.
+	ErrProducerFailed = errors.New("an append of the producer has failed: open it again, and go on after its last number")
 	// ErrBehind reports that a log ends before a position. That proves nothing, because the nodes may lag.
 	ErrBehind = errors.New("the log ends before the position")
 )
@@ -36,14 +38,14 @@ func invalid(format string, arguments ...any) error {
 type ProofError struct {
 	// Check is the failed check of receipts.md, Verification, such as "signatures" or "links". It is "claim" if the
 	// receipt is genuine, but does not prove what was asked for. It is "export" if the receipts of a file are not a
-	// whole log.
+	// whole log, or lack the demanded part.
 	Check  string
 	Reason string
 }
 
 func (e *ProofError) Error() string {
 	if e.Check == "export" {
-		return fmt.Sprintf("the file is not a whole log: %s; have the log exported again", e.Reason)
+		return fmt.Sprintf("the file is not the whole log or the demanded part: %s; have the log exported again", e.Reason)
 	}
 	return fmt.Sprintf("the receipt fails the check %q: %s; get one from another node", e.Check, e.Reason)
 }
@@ -62,13 +64,13 @@ func (e *TrimmedError) Error() string {
 	return fmt.Sprintf("the entries of %s before index %d were deleted: read from there", e.Log, e.Oldest)
 }
 
-// A ConflictError reports that nothing was appended, because the member has used the id for other data.
+// A ConflictError reports that nothing was appended, because the member has used the id for other content.
 type ConflictError struct {
 	Index int64 // of the entry that has the id
 }
 
 func (e *ConflictError) Error() string {
-	return fmt.Sprintf("entry %d has this id and other data: use another id", e.Index)
+	return fmt.Sprintf("entry %d has this id and other data, or another key or other headers: use another id", e.Index)
 }
 
 // An UnmetError reports that nothing was appended, because [AppendOptions.IfIndex] is not the next index.
@@ -89,7 +91,8 @@ type OutcomeUnknownError struct {
 
 func (e *OutcomeUnknownError) Error() string {
 	if e.ID == "" && e.Member != "" {
-		return fmt.Sprintf("the entries may be appended, so repeat the call with the member %q: %v", e.Member, e.Cause)
+		return fmt.Sprintf("the entries may be appended, so repeat them with their outcomes' ids and the member %q, "+
+			"or open their producer again: %v", e.Member, e.Cause)
 	}
 	if e.ID == "" {
 		return fmt.Sprintf("the write may take effect, so read the state before you repeat it: %v", e.Cause)

@@ -1,6 +1,7 @@
 package quorate
 
 import (
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"io"
@@ -8,8 +9,8 @@ import (
 
 const exportLine = "quorate log export 1\n"
 
-// An Export describes a file with the entries from First to Last, which include all that the log had after Block.
-// Earlier ones had been deleted. If there are none, Last is less than First.
+// An Export describes a file with the entries from First to Last. If there are none, Last is less than First. Unless
+// only a part was demanded, they include all that the log had after Block, and earlier ones had been deleted.
 type Export struct {
 	Block       Block
 	Log         string
@@ -23,8 +24,18 @@ type Export struct {
 // The function each, which may be nil, gets every entry as soon as that is proven, and ends the call by returning an
 // error. Only the result of Export says that no entry is missing. It also fails with the errors of the reader.
 func (v *Verifier) Export(file io.Reader, log string, each func(Entry) error) (Export, error) {
+	return v.ExportPart(file, log, 0, 0, each)
+}
+
+// ExportPart is like [Verifier.Export], for a caller that needs only the entries from first to last. If first is 0, the
+// file must begin with the log's oldest entry, and if last is 0, it must reach the newest. The function each gets all
+// entries of the file, also those outside the part.
+func (v *Verifier) ExportPart(file io.Reader, log string, first, last int64, each func(Entry) error) (Export, error) {
 	if err := checkLogName(log); err != nil {
 		return Export{}, err
+	}
+	if first < 0 || (last != 0 && last < first) {
+		return Export{}, invalid("the first index must not be negative, and the last must be 0 or at least the first")
 	}
 	if file == nil {
 		return Export{}, invalid("the file must not be nil")
@@ -42,24 +53,30 @@ func (v *Verifier) Export(file io.Reader, log string, each func(Entry) error) (E
 	if page.Log != log {
 		return Export{}, refuse("claim", "it is about the log %s, not %s", page.Log, log)
 	}
-	whole, newest := Export{Block: page.Block, Log: log, First: page.Oldest}, page.Newest
-	whole.Next = Position{v.genesis.chain, page.Oldest - 1, page.previous}
+	whole, end := Export{Block: page.Block, Log: log, First: page.Oldest}, cmp.Or(last, page.Newest)
+	if first != 0 && len(page.Entries) > 0 {
+		whole.First = page.Entries[0].Index
+	}
+	if first != 0 && whole.First > first {
+		return Export{}, refuse("export", "it begins after entry %d of %s", first, log)
+	}
+	whole.Next = Position{v.genesis.chain, whole.First - 1, page.previous}
 	for ; err == nil; page, err = v.nextRange(file) {
-		if err := whole.add(page, newest, each); err != nil {
+		if err := whole.add(page, end, each); err != nil {
 			return Export{}, err
 		}
 	}
 	if err != io.EOF {
 		return Export{}, err
 	}
-	if whole.Last = whole.Next.Index; whole.Last < newest {
+	if whole.Last = whole.Next.Index; whole.Last < end {
 		return Export{}, refuse("export", "it ends before entry %d of %s", whole.Last+1, log)
 	}
 	return whole, nil
 }
 
-func (e *Export) add(page Range, newest int64, each func(Entry) error) error {
-	continues := e.Next.Index >= newest
+func (e *Export) add(page Range, end int64, each func(Entry) error) error {
+	continues := e.Next.Index >= end
 	if len(page.Entries) > 0 {
 		continues = page.Entries[0].Index-1 == e.Next.Index
 	}

@@ -13,6 +13,7 @@ import (
 
 // The codes of docs/reference/errors.md.
 const (
+	codeInvalidParams      = -32602
 	codeInternal           = -32603
 	codeTransactionFailed  = -32000
 	codeTransactionRefused = -32001
@@ -134,6 +135,12 @@ func endUnlessRepeatable(n *node, err error) error {
 		return final{&OutcomeUnknownError{Cause: n.name(err)}}
 	}
 	return endIfRejected(n, err)
+}
+
+// hasCode reports whether a node has refused a call with one of these values of data.code.
+func hasCode(err error, codes ...string) bool {
+	e, ok := errors.AsType[*RPCError](err)
+	return ok && slices.Contains(codes, e.Data.Code)
 }
 
 func is[E error](err error) bool {

@@ -32,7 +32,8 @@ type fakeChain struct {
 	oldest                  int64
 	perTransaction, perCall int // how many entries of a batch a node sends
 	hash                    Hash
-	transactions            map[Hash][]byte // their receipts
+	producers               map[string]int64 // their last numbers; nil for a chain with version 2 of the module
+	transactions            map[Hash][]byte  // their receipts
 }
 
 func newChain(data ...string) *fakeChain {
@@ -52,9 +53,13 @@ func (c *fakeChain) newest() int64 { return int64(len(c.entries)) }
 func (c *fakeChain) position() Position { return Position{c.id, c.newest(), c.hash} }
 
 func (c *fakeChain) add(member, id string, data []byte) {
+	c.addEntry(&logpb.Entry{Member: member, Id: id, Data: data})
+}
+
+func (c *fakeChain) addEntry(entry *logpb.Entry) {
 	c.height++
 	previous := c.hash
-	entry := &logpb.Entry{Index: c.newest() + 1, PreviousHash: previous[:], Member: member, Id: id, Data: data}
+	entry.Index, entry.PreviousHash = c.newest()+1, previous[:]
 	c.entries, c.hash = append(c.entries, entry), runningHash(encode(entry))
 }
 

@@ -16,7 +16,7 @@ import (
 
 	"quorate.io/sdk/go/internal/pb/kvpb"
 	"quorate.io/sdk/go/internal/pb/logpb"
-	"quorate.io/sdk/go/internal/pb/logv2pb"
+	"quorate.io/sdk/go/internal/pb/logv3pb"
 )
 
 type request struct {
@@ -27,7 +27,8 @@ type request struct {
 		DataHex, ValueHex hexBytes
 		FromIndex, Limit  int64
 		IfIndex           *int64
-		Table             string
+		Table, Producer   string
+		Previous          int64
 		Entries           []struct {
 			ID      string
 			DataHex hexBytes
@@ -85,12 +86,17 @@ func executeThen(answer reply) func(*fakeNode, request) reply {
 
 func (n *fakeNode) ServeHTTP(w http.ResponseWriter, httpRequest *http.Request) {
 	var r request
-	if err := json.Unmarshal(must(io.ReadAll(httpRequest.Body)), &r); err != nil {
+	if body, err := io.ReadAll(httpRequest.Body); err != nil {
+		return // the client has abandoned the request
+	} else if err := decodeResult(body, &r); err != nil {
 		panic(err)
 	}
 	n.requests.Add(1)
 	if r.Method == "log.append" || r.Method == "kv.put" {
 		n.writes.Add(1)
+	}
+	if !n.chain.awaitTurn(httpRequest.Context(), r) {
+		return
 	}
 	var answer reply
 	n.chain.Lock()
@@ -136,6 +142,8 @@ func (n *fakeNode) answer(r request) reply {
 		return params{"txId": id, "height": c.height}
 	case r.Method == "log.append":
 		return n.append(p.ID, p.DataHex, p.IfIndex)
+	case p.Producer != "":
+		return n.appendNumbered(r)
 	case r.Method == "log.appendBatch":
 		return n.appendBatch(r)
 	}
@@ -173,24 +181,24 @@ func (n *fakeNode) append(id string, data []byte, ifIndex *int64) reply {
 
 func (n *fakeNode) apply(id string, data []byte, ifIndex *int64) (params, executed) {
 	c := n.chain
-	hasID := func(e *logpb.Entry) bool { return e.Id == id && e.Member == n.member }
+	hasID := func(e *logpb.Entry) bool { return idOf(e.Id, e.Producer, e.Sequence) == id && e.Member == n.member }
 	index, next := int64(1+slices.IndexFunc(c.entries, hasID)), c.newest()+1
 	var answer params
-	var result logv2pb.Result
+	var result logv3pb.Result
 	switch {
 	case index != 0 && bytes.Equal(c.entries[index-1].Data, data):
-		answer, result.Kind = params{"outcome": "repeated", "index": index}, &logv2pb.Result_Repeated{Repeated: index}
+		answer, result.Kind = params{"outcome": "repeated", "index": index}, &logv3pb.Result_Repeated{Repeated: index}
 	case index != 0:
 		answer = params{"outcome": "conflict", "conflictIndex": index}
-		result.Kind = &logv2pb.Result_Conflict{Conflict: index}
+		result.Kind = &logv3pb.Result_Conflict{Conflict: index}
 	case ifIndex != nil && *ifIndex != next:
-		answer, result.Kind = params{"outcome": "unmet", "nextIndex": next}, &logv2pb.Result_Unmet{Unmet: next}
+		answer, result.Kind = params{"outcome": "unmet", "nextIndex": next}, &logv3pb.Result_Unmet{Unmet: next}
 	default:
 		c.add(n.member, id, data)
-		answer, result.Kind = params{"outcome": "appended", "index": next}, &logv2pb.Result_Appended{Appended: next}
+		answer, result.Kind = params{"outcome": "appended", "index": next}, &logv3pb.Result_Appended{Appended: next}
 	}
-	sent := &logv2pb.Append{Log: testLog, Id: id, Data: data, IfIndex: ifIndex}
-	return answer, executed{&logv2pb.Call{Kind: &logv2pb.Call_Append{Append: sent}}, &result}
+	sent := &logv3pb.Append{Log: testLog, Id: id, Data: data, IfIndex: ifIndex}
+	return answer, executed{&logv3pb.Call{Kind: &logv3pb.Call_Append{Append: sent}}, &result}
 }
 
 // connect serves the handlers on loopback. A nil handler stands for a node that is down.

@@ -115,7 +115,18 @@ func (r *receipt) parseClaim() bool {
 	}
 	predecessors := r.GetEntries().GetPredecessors()
 	return within(len(r.entries()), 1, 8192) && all(r.entries(), wellFormedEntry) &&
-		len(predecessors) <= 8192 && all(predecessors, func(value []byte) bool { return len(value) <= mib })
+		len(predecessors) <= 8192 && all(predecessors, isValue) && wellFormedRuns(r.GetEntries().GetRuns())
+}
+
+func wellFormedRuns(runs []*wirepb.Run) bool {
+	values := 0
+	for _, run := range runs {
+		if len(run.Values) == 0 || !all(run.Values, isValue) || len(run.Siblings) > 63 || !all(run.Siblings, isHash) {
+			return false
+		}
+		values += len(run.Values)
+	}
+	return values <= 8192
 }
 
 func (r *receipt) parseResult(encoded []byte) bool {
@@ -136,7 +147,7 @@ func (r *receipt) parseContent(encoded []byte) bool {
 }
 
 func wellFormedEntry(e *wirepb.EntryClaim) bool {
-	return len(e.Kind) <= 65 && len(e.Name) <= 512 && len(e.Value) <= mib && len(e.Parts) == 0 && wellFormedProof(e)
+	return len(e.Kind) <= 65 && len(e.Name) <= 512 && isValue(e.Value) && len(e.Parts) == 0 && wellFormedProof(e)
 }
 
 func wellFormedProof[P stateProof](proof P) bool {
@@ -171,6 +182,8 @@ func wellFormedCertificate(c *wirepb.Certificate) bool {
 		len(signers) == len(c.Signatures) && all(signers, func(i int) bool { return i < int(size) }) &&
 		all(c.Signatures, func(signature []byte) bool { return within(len(signature), 1, 4096) })
 }
+
+func isValue(b []byte) bool { return len(b) <= mib }
 
 func isHash(b []byte) bool { return len(b) == len(Hash{}) }
 

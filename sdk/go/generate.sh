@@ -9,7 +9,7 @@ trap 'rm -rf "$work"' EXIT
 # program can also link code that it has generated from the same files.
 mkdir -p "$work/proto/quorate_sdk"
 for file in protocol:wire protocol:transaction chain:chain chain:records chain:kv apps/log/core:log \
-  apps/log/core:log_v2 apps/decisions/core:quorum apps/approvals/core:approvals; do
+  apps/log/core:log_v2 apps/log/core:log_v3 apps/decisions/core:quorum apps/approvals/core:approvals; do
   name=${file#*:}
   package=$(echo "$name" | sed 's/transaction/wire/; s/_//')pb
   {
@@ -21,7 +21,7 @@ done
 types=
 for type in wire.Receipt wire.Transaction wire.TransactionBody wire.TransactionResult \
   chain.Operation chain.Schema records.Periods kv.Settings kv.Call kv.Entry \
-  log.Settings log.Log log.Entry log.Position log.v2.Settings log.v2.Call log.v2.Result \
+  log.Settings log.Log log.Entry log.Position log.v2.Settings log.v3.Settings log.v3.Call log.v3.Result \
   quorum.Settings approvals.Settings; do
   types="$types --type quorate_sdk.$type"
 done

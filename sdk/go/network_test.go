@@ -44,6 +44,7 @@ func appendAll(t *testing.T, client *Client, log string, data ...string) {
 
 func TestNetworkAppendsOnceAndOnlyIfTheConditionHolds(t *testing.T) {
 	client, ctx, log := connect(t, network(t)), t.Context(), freshName()
+	equal(t, as[*UnmetError](t, errorOf(client.Append(ctx, log, nil, &AppendOptions{IfIndex: 2}))).NextIndex, 1)
 	data, options := bytes.Repeat([]byte{0xff}, MaxDataBytes), &AppendOptions{ID: "a", IfIndex: 1}
 	equal(t, must(client.Append(ctx, log, data, options)), Appended{1, "a", "alice", false})
 	equal(t, must(client.Append(ctx, log, data, options)), Appended{1, "a", "alice", true})
@@ -98,6 +99,11 @@ func TestNetworkAppendsUnderTermsAndReportsDeletedEntries(t *testing.T) {
 	admin("log.trim", params{"log": log, "before": 2})
 	equal(t, as[*TrimmedError](t, errorOf(client.Read(ctx, log, Start{}, 1))).Oldest, 2)
 	equal(t, must(client.Append(ctx, log, []byte("a"), options)), Appended{1, "a", "alice", true})
+	equal(t, as[*ConflictError](t, errorOf(client.Append(ctx, log, []byte("b"), options))).Index, 1)
+	equal(t, as[*TrimmedError](t, errorOf(client.Find(ctx, log, "alice", "a"))).Oldest, 2)
+	outcomes, err := client.AppendAll(ctx, log, []NewEntry{{ID: "b"}, {ID: "a", Data: []byte("a")}, {ID: "c"}}, nil)
+	check(t, err)
+	equal(t, statuses(outcomes), "ara")
 }
 
 func TestNetworkStoresValuesUnderConditions(t *testing.T) {
@@ -142,7 +148,7 @@ func TestNetworkRefusesNodesOfAnotherChain(t *testing.T) {
 	equal(t, is[*OutcomeUnknownError](err), false)
 }
 
-// tamperingProxy changes the predecessors in the receipts of a node, and seals them again.
+// tamperingProxy changes all entries but the last in the receipts of a node, and seals them again.
 func tamperingProxy(url string, tamper func([][]byte) [][]byte) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		response := must(http.Post(url, "application/json", bytes.NewReader(must(io.ReadAll(r.Body)))))
@@ -150,9 +156,13 @@ func tamperingProxy(url string, tamper func([][]byte) [][]byte) http.HandlerFunc
 		body := must(io.ReadAll(response.Body))
 		var answer struct{ Result struct{ Receipt hexBytes } }
 		var receipt wirepb.Receipt
-		if json.Unmarshal(body, &answer) == nil && decodeCanonical(answer.Result.Receipt, &receipt) &&
-			len(receipt.GetEntries().GetPredecessors()) > 0 {
-			receipt.GetEntries().Predecessors = tamper(receipt.GetEntries().Predecessors)
+		if json.Unmarshal(body, &answer) == nil && decodeCanonical(answer.Result.Receipt, &receipt) {
+			if claim := receipt.GetEntries(); len(claim.GetRuns()) > 0 {
+				values := claim.Runs[0].Values
+				claim.Runs[0].Values = slices.Concat(tamper(values[:len(values)-1]), values[len(values)-1:])
+			} else if len(claim.GetPredecessors()) > 0 {
+				claim.Predecessors = tamper(claim.Predecessors)
+			}
 			body = must(json.Marshal(params{"result": params{"receipt": hexBytes(sealed(&receipt))}}))
 		}
 		w.Write(body)

@@ -76,6 +76,7 @@ type node struct {
 	chain    Hash         // which every request names
 	answered *atomic.Bool // whether any node has ever answered this client
 	member   atomic.Pointer[string]
+	needsHex atomic.Bool // whether it has refused base64
 }
 
 func newNode(given Node, config Config, chain Hash, answered *atomic.Bool) (*node, error) {
@@ -113,20 +114,28 @@ func (e *exchangeError) Unwrap() error { return e.error }
 
 // call makes one JSON-RPC request, and decodes its result.
 func (n *node) call(ctx context.Context, method string, arguments params, result any) error {
-	answer, err := n.request(ctx, method, arguments, true)
-	if err == nil && json.Unmarshal(answer, result) != nil {
+	form := leanBase64
+	if n.needsHex.Load() {
+		form = leanHex
+	}
+	answer, err := n.request(ctx, method, arguments, form)
+	if form == leanBase64 && refusesBase64(err) {
+		n.needsHex.Store(true)
+		answer, err = n.request(ctx, method, arguments, leanHex)
+	}
+	if err == nil && decodeResult(answer, result) != nil {
 		return &exchangeError{fmt.Errorf("the result of %s is malformed", method), true}
 	}
 	return err
 }
 
-func (n *node) request(ctx context.Context, method string, arguments params, lean bool) (json.RawMessage, error) {
+func (n *node) request(ctx context.Context, method string, arguments params, form style) (json.RawMessage, error) {
 	token, err := n.token()
 	if err != nil {
 		return nil, err
 	}
 	id := rand.Text()
-	status, body, err := n.post(ctx, token, id, method, arguments, lean)
+	status, body, err := n.post(ctx, token, id, method, arguments, form)
 	if err != nil {
 		return nil, err
 	}
@@ -161,8 +170,8 @@ func (n *node) request(ctx context.Context, method string, arguments params, lea
 	return response.Result, nil
 }
 
-func (n *node) post(ctx context.Context, token, id, method string, arguments params, lean bool) (int, []byte, error) {
-	body, err := json.Marshal(params{"jsonrpc": "2.0", "id": id, "method": method, "params": arguments})
+func (n *node) post(ctx context.Context, token, id, method string, arguments params, form style) (int, []byte, error) {
+	body, err := form.encode(params{"jsonrpc": "2.0", "id": id, "method": method, "params": arguments})
 	if err != nil {
 		return 0, nil, err
 	}
@@ -175,8 +184,11 @@ func (n *node) post(ctx context.Context, token, id, method string, arguments par
 	}
 	query := request.URL.Query()
 	query.Set("chainId", n.chain.String()) // rpc.md, Naming the chain
-	if lean {                              // rpc.md, Lean answers
+	if form != plain {                     // rpc.md, Lean answers
 		query.Set("lean", "true")
+	}
+	if form == leanBase64 {
+		query.Set("bytes", "base64")
 	}
 	if deadline, ok := ctx.Deadline(); ok { // rpc.md, Timeouts
 		query.Set("timeoutMillis", strconv.FormatInt(max(0, time.Until(deadline).Milliseconds()), 10))
@@ -192,7 +204,7 @@ func (n *node) post(ctx context.Context, token, id, method string, arguments par
 	}
 	defer response.Body.Close()
 	limit := mib
-	if method == "chain.receipt" || !lean {
+	if method == "chain.receipt" || form == plain {
 		limit += 20 * mib // the longest receipt, in hex
 	}
 	body, err = io.ReadAll(io.LimitReader(response.Body, int64(limit)+1))

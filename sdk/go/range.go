@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"quorate.io/sdk/go/internal/pb/logpb"
@@ -13,12 +15,37 @@ import (
 type Entry struct {
 	Index    int64 // from 1
 	Data     []byte
-	ID       string // empty if it was appended without one
+	Key      []byte // nil if it has none
+	Headers  []Header
+	ID       string // PRODUCER-N for the entry of a temporary producer; empty if it has none
+	Producer string // empty unless a producer has numbered it
+	Sequence int64  // that number
 	Member   string
 	Writer   []byte    // the address of the key that signed the append
 	Height   int64     // of the block that appended it
 	Time     time.Time // of that block
 	Position Position  // to resume after this entry
+}
+
+// A Header is a named value beside an entry's data.
+type Header struct {
+	Name  string // 1 to 256 bytes of UTF-8; several headers may have the same
+	Value []byte
+}
+
+func headersOf(encoded []*logpb.Header) (headers []Header) {
+	for _, h := range encoded {
+		headers = append(headers, Header{h.Name, h.Value})
+	}
+	return headers
+}
+
+// idOf returns the id by which callers know an entry (log.md, Temporary producers).
+func idOf(stored, producer string, sequence int64) string {
+	if strings.HasPrefix(producer, temporaryPrefix) {
+		return producer + "-" + strconv.FormatInt(sequence, 10)
+	}
+	return stored
 }
 
 // A Range has consecutive entries of a log, which may be none, and the log's bounds after the proven block.
@@ -30,8 +57,12 @@ type Range struct {
 	Newest  int64    // 0 if nothing was ever appended
 	Next    Position // of the last of Entries or, without any, of the end of the log
 
-	previous Hash // the running hash before Entries
+	previous  Hash  // the running hash before Entries
+	treeFirst int64 // the first index in the log's tree; 0 if it has none
 }
+
+// temporaryPrefix begins the name of a temporary producer.
+const temporaryPrefix = "auto:"
 
 var (
 	logPattern    = regexp.MustCompile(`^(@|[\w.-]{1,64}/)[\w.-]{1,64}$`)
@@ -100,8 +131,17 @@ func (r Range) beginsAt(first int64) error {
 
 // asRange reads a verified claim by log.md, Receipts.
 func (r *receipt) asRange(chain Hash) (Range, bool) {
-	claims := r.GetEntries().GetEntries()
-	if !within(len(claims), 1, 2) || claims[0].Kind != "log/logs" || checkLogName(claims[0].Name) != nil {
+	if len(r.GetEntries().GetRuns()) > 1 {
+		return Range{}, false
+	}
+	return r.asSelection(chain)
+}
+
+// asSelection is like asRange, but the entries need only be in their order.
+func (r *receipt) asSelection(chain Hash) (Range, bool) {
+	claims, runs := r.GetEntries().GetEntries(), r.GetEntries().GetRuns()
+	if !within(len(claims), 1, 2) || (len(claims) == 2 && len(runs) > 0) ||
+		claims[0].Kind != "log/logs" || checkLogName(claims[0].Name) != nil {
 		return Range{}, false
 	}
 	log := claims[0].Name
@@ -110,25 +150,41 @@ func (r *receipt) asRange(chain Hash) (Range, bool) {
 	if claims[0].Value != nil && !decodeCanonical(claims[0].Value, row) {
 		return Range{}, false
 	}
-	found := Range{Log: log, Oldest: row.Oldest, Newest: row.Newest}
+	found := Range{Log: log, Oldest: row.Oldest, Newest: row.Newest, treeFirst: row.Tree.GetFirst()}
 	copy(found.previous[:], row.Hash)
 	found.Next = Position{chain, row.Newest, found.previous}
+	for _, run := range runs {
+		if !found.addRun(run.Values) {
+			return Range{}, false
+		}
+	}
 	if len(claims) == 1 {
 		return found, true
 	}
-	for i, encoded := range slices.Concat(r.GetEntries().Predecessors, [][]byte{claims[1].Value}) {
+	ok := found.addRun(slices.Concat(r.GetEntries().Predecessors, [][]byte{claims[1].Value}))
+	return found, ok && claims[1].Kind == "log/entries" &&
+		claims[1].Name == fmt.Sprintf("%s/%019d", log, found.Next.Index)
+}
+
+// addRun reports whether the values are consecutive entries, which come after those so far.
+func (r *Range) addRun(values [][]byte) bool {
+	r.Entries = slices.Grow(r.Entries, len(values))
+	for i, encoded := range values {
 		var e logpb.Entry
 		if !decodeCanonical(encoded, &e) || e.Index < 1 || min(e.Height, e.Time) < 0 ||
-			(i > 0 && e.Index-1 != found.Next.Index) {
-			return Range{}, false
+			(len(r.Entries) > 0 && e.Index <= r.Next.Index) || (i > 0 && e.Index-1 != r.Next.Index) {
+			return false
 		}
-		if i == 0 {
-			found.previous = Hash{}
-			copy(found.previous[:], e.PreviousHash)
+		if len(r.Entries) == 0 {
+			r.previous = Hash{}
+			copy(r.previous[:], e.PreviousHash)
 		}
-		found.Next = Position{chain, e.Index, runningHash(encoded)}
-		found.Entries = append(found.Entries,
-			Entry{e.Index, e.Data, e.Id, e.Member, e.Key, e.Height, time.UnixMilli(e.Time), found.Next})
+		r.Next = Position{r.Next.Chain, e.Index, runningHash(encoded)}
+		r.Entries = append(r.Entries, Entry{
+			Index: e.Index, Data: e.Data, Key: e.EntryKey, Headers: headersOf(e.Headers),
+			ID: idOf(e.Id, e.Producer, e.Sequence), Producer: e.Producer, Sequence: e.Sequence,
+			Member: e.Member, Writer: e.Key, Height: e.Height, Time: time.UnixMilli(e.Time), Position: r.Next,
+		})
 	}
-	return found, claims[1].Kind == "log/entries" && claims[1].Name == fmt.Sprintf("%s/%019d", log, found.Next.Index)
+	return true
 }

@@ -3,11 +3,8 @@ package quorate
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"time"
-
-	"quorate.io/sdk/go/internal/pb/logpb"
 )
 
 // MaxEntries is the greatest limit of [Client.Read].
@@ -87,15 +84,21 @@ func (c *Client) rangeAt(
 	ctx context.Context, n *node, log string, first int64, limit int, minHeight int64,
 ) (Range, error) {
 	found, err := c.fetchRange(ctx, n, log, first, limit, minHeight)
-	if refusal, ok := errors.AsType[*RPCError](err); ok && refusal.Data.Code == "TRIMMED" {
-		if found, err = c.fetchRange(ctx, n, log, beyondEnd, 1, minHeight); err != nil {
-			return found, err
-		} else if found.Oldest > first {
-			return found, final{&TrimmedError{log, found.Oldest}}
-		}
-		return found, refuse("claim", "the node says that entry %d was deleted, but proves that it was not", first)
+	if hasCode(err, "TRIMMED") {
+		return c.proveTrimmed(ctx, n, log, first, minHeight)
 	}
 	return found, err
+}
+
+// proveTrimmed always fails: with a [*TrimmedError] and the log's end, if the node proves that the entry was deleted.
+func (c *Client) proveTrimmed(ctx context.Context, n *node, log string, index, minHeight int64) (Range, error) {
+	end, err := c.fetchRange(ctx, n, log, beyondEnd, 1, minHeight)
+	if err != nil {
+		return end, err
+	} else if end.Oldest > index {
+		return end, final{&TrimmedError{log, end.Oldest}}
+	}
+	return end, refuse("claim", "the node says that entry %d was deleted, but proves that it was not", index)
 }
 
 // fetchRange proves the entries from first on or, if that is 0, from the oldest.
@@ -116,48 +119,6 @@ func (c *Client) fetchRange(
 		}
 		return found, err
 	})
-}
-
-// Find returns the range with just the entry that a member has appended with an id, so that its Receipt proves the
-// entry. It fails with [ErrNotFound] if there is provably none, and with a [*TrimmedError] if the entry was deleted and
-// its id is still known.
-func (c *Client) Find(ctx context.Context, log, member, id string) (Range, error) {
-	if err := cmp.Or(checkLogName(log), checkMember(member), checkID(id)); err != nil {
-		return Range{}, err
-	}
-	return failover(ctx, c, &c.reader, func(ctx context.Context, n *node) (Range, error) {
-		index, err := c.indexAt(ctx, n, log, member, id, 0)
-		if err != nil {
-			return Range{}, err
-		}
-		if index > 0 {
-			return c.rangeAt(ctx, n, log, index, 1, 0)
-		}
-		// The answer is not used, but the node refuses a misspelt log or member.
-		if err := n.call(ctx, "log.find", params{"log": log, "id": id, "member": member}, &struct{}{}); err != nil {
-			return Range{}, err
-		}
-		return Range{}, final{fmt.Errorf("%w: %s has no entry of %s with the id %q", ErrNotFound, log, member, id)}
-	})
-}
-
-// indexAt proves the index for which a member has used an id, which is 0 if it has not.
-func (c *Client) indexAt(ctx context.Context, n *node, log, member, id string, minHeight int64) (int64, error) {
-	key := log + "/" + member + "/" + id
-	query := params{"table": "log/ids", "key": key}
-	var position logpb.Position
-	_, err := proveRecent(ctx, c, n, query, minHeight, func(encoded []byte) (Proof, error) {
-		r, proof, err := c.verifier.verify(encoded)
-		if err != nil {
-			return proof, err
-		}
-		if claim := r.GetEntry(); claim.GetKind() != "log/ids" || claim.Name != key ||
-			!decodeCanonical(claim.Value, &position) {
-			return proof, refuse("claim", "it is not about the id %q", id)
-		}
-		return proof, nil
-	})
-	return position.Index, err
 }
 
 // Terms are what one node says about a log. Nothing proves them, but the chain enforces [AppendOptions.IfRevision].

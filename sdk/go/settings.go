@@ -17,6 +17,7 @@ import (
 	"quorate.io/sdk/go/internal/pb/kvpb"
 	"quorate.io/sdk/go/internal/pb/logpb"
 	"quorate.io/sdk/go/internal/pb/logv2pb"
+	"quorate.io/sdk/go/internal/pb/logv3pb"
 	"quorate.io/sdk/go/internal/pb/quorumpb"
 )
 
@@ -72,6 +73,9 @@ func (m module) defaults() (proto.Message, error) {
 		return &logpb.Settings{MaxBytes: gib, MaxLogs: proto.Int64(10_000)}, nil
 	case "log 2":
 		return &logv2pb.Settings{MaxBytes: gib, MaxLogs: proto.Int64(10_000)}, nil
+	case "log 3":
+		million := proto.Int64(1_000_000)
+		return &logv3pb.Settings{MaxBytes: proto.Int64(256 << 30), MaxLogs: proto.Int64(10_000), MaxProducers: million}, nil
 	}
 	return nil, fmt.Errorf("%w: use the package of the release that wrote the genesis file", ErrUnsupported)
 }

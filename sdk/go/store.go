@@ -6,8 +6,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"google.golang.org/protobuf/proto"
-
 	"quorate.io/sdk/go/internal/pb/kvpb"
 )
 
@@ -94,9 +92,8 @@ func (c *Client) write(
 	if err != nil {
 		return Transaction{}, err
 	}
-	tx, err := c.proveCalls(ctx, answer, above, "kv", 1, func(_ int, encoded, _ []byte) bool {
-		signed := new(kvpb.Call)
-		return proto.Unmarshal(encoded, signed) == nil && proto.Equal(signed, call)
+	tx, err := c.proveCalls(ctx, answer, above, "kv", 1, func(_ int, encoded, _ []byte) int {
+		return countIf(encodes(encoded, call))
 	})
 	if err != nil {
 		return Transaction{}, &OutcomeUnknownError{Cause: err}

@@ -166,9 +166,9 @@ func TestStateVectors(t *testing.T) {
 }
 
 type receiptVector struct {
-	Name, Genesis, Pin, Check, Block, Range string
-	ReceiptHex                              hexBytes
-	Entries                                 []string
+	Name, Genesis, Pin, Check, Block, Range, Selection string
+	ReceiptHex                                         hexBytes
+	Entries                                            []string
 }
 
 func (c receiptVector) verifier() (*Verifier, error) {
@@ -186,7 +186,7 @@ func TestReceiptVectors(t *testing.T) {
 		"a ballot omitted", "a ballot twice", "the electors last", "a ballot changed",
 	}
 	run := 0
-	for _, c := range vectors[receiptVector](t, "receipts", 157) {
+	for _, c := range vectors[receiptVector](t, "receipts", 198) {
 		t.Run(c.Name, func(t *testing.T) {
 			verifier, err := c.verifier()
 			if slices.Contains(unsupportedChains, c.Genesis) {
@@ -206,10 +206,12 @@ func TestReceiptVectors(t *testing.T) {
 			}
 			check(t, err)
 			equal(t, proof.Block.String(), c.Block)
-			found, isRange := r.asRange(verifier.genesis.chain)
+			_, isRange := r.asRange(verifier.genesis.chain)
 			equal(t, isRange, c.Range != "")
-			if isRange {
-				equal(t, fmt.Sprint(found.Log, " ", found.Oldest, found.Newest), c.Range)
+			found, isSelection := r.asSelection(verifier.genesis.chain)
+			equal(t, isSelection, c.Range+c.Selection != "")
+			if isSelection {
+				equal(t, fmt.Sprint(found.Log, " ", found.Oldest, found.Newest), c.Range+c.Selection)
 				entries := []string{}
 				for _, e := range found.Entries {
 					entries = append(entries, fmt.Sprint(e.Index, ":", e.Position.Hash))
@@ -218,7 +220,7 @@ func TestReceiptVectors(t *testing.T) {
 			}
 		})
 	}
-	ranAtLeast(t, run, 140)
+	ranAtLeast(t, run, 181)
 }
 
 func vectorReceipt(t *testing.T, name string) (*Verifier, []byte, *receipt) {
@@ -278,6 +280,21 @@ func TestVerifierDemandsTheLogAndTheRange(t *testing.T) {
 	}
 }
 
+func TestVerifierDemandsTheKeyOfASelection(t *testing.T) {
+	verifier, encoded, _ := vectorReceipt(t, "log 3: the entries with the key a")
+	found := must(verifier.Selection(encoded, "alice/orders", []byte("a"), 0))
+	first := found.Entries[0].Index
+	equal(t, found.Next, found.Entries[len(found.Entries)-1].Index+1)
+	check(t, errorOf(verifier.Selection(encoded, "alice/orders", []byte("a"), first)))
+	failsCheck(t, errorOf(verifier.Selection(encoded, "alice/orders", []byte("a"), first+1)), "claim")
+	failsCheck(t, errorOf(verifier.Selection(encoded, "alice/orders", []byte("b"), 0)), "claim")
+	failsCheck(t, errorOf(verifier.Selection(encoded, "alice/other", []byte("a"), 0)), "claim")
+	failsCheck(t, errorOf(verifier.Range(encoded, "alice/orders", first, 0)), "claim")
+
+	verifier, encoded, _ = vectorReceipt(t, "log 3: a key of no entry")
+	equal(t, must(verifier.Selection(encoded, "alice/orders", []byte("a"), 0)).Next, 38)
+}
+
 func TestAReceiptWithTooManyItemsIsRefusedBeforeItIsDecoded(t *testing.T) {
 	emptySteps := bytes.Repeat([]byte{0x12, 0}, 400_001)
 	var err error
@@ -290,12 +307,14 @@ func TestAReceiptWithTooManyItemsIsRefusedBeforeItIsDecoded(t *testing.T) {
 func TestExportVectors(t *testing.T) {
 	for _, c := range vectors[struct {
 		Name, Genesis, Log, Verdict, Check, Block, Range string
+		From, To                                         int64
 		ExportHex                                        hexBytes
 		Entries                                          []string
-	}](t, "exports", 20) {
+	}](t, "exports", 34) {
 		t.Run(c.Name, func(t *testing.T) {
 			verifier, entries := must(NewVerifier(vectorGenesis(c.Genesis), Block{})), []string{}
-			whole, err := verifier.Export(iotest.OneByteReader(bytes.NewReader(c.ExportHex)), c.Log, func(e Entry) error {
+			file := iotest.OneByteReader(bytes.NewReader(c.ExportHex))
+			whole, err := verifier.ExportPart(file, c.Log, c.From, c.To, func(e Entry) error {
 				entries = append(entries, fmt.Sprint(e.Index, ":", e.Position.Hash))
 				return nil
 			})

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"time"
+
+	"google.golang.org/protobuf/proto"
 )
 
 var errOtherMember = errors.New("the node cannot sign for this member")
@@ -39,10 +41,11 @@ type written struct {
 	TxID   Hash
 }
 
-// proveCalls proves that the transaction of a write succeeded recently and above a height, with a number of calls of
-// the module that isOurs accepts in their order. A node may put the calls of several callers into one transaction.
+// proveCalls proves that the transaction of a write succeeded recently and above a height, and that its calls of the
+// module make a number of writes in their order. The function ours says how many one call adds to those found so far.
+// A node may put the calls of several callers into one transaction.
 func (c *Client) proveCalls(
-	ctx context.Context, w written, above int64, module string, count int, isOurs func(i int, call, result []byte) bool,
+	ctx context.Context, w written, above int64, module string, count int, ours func(found int, call, result []byte) int,
 ) (Transaction, error) {
 	return failover(ctx, c, &c.reader, func(ctx context.Context, n *node) (Transaction, error) {
 		tx, err := c.transactionAt(ctx, n, w.TxID, params{"content": true, "minHeight": w.Height})
@@ -54,13 +57,24 @@ func (c *Client) proveCalls(
 		}
 		found := 0
 		for i := range min(len(tx.Calls), len(tx.Results)) {
-			if tx.Block.Height > above && tx.Calls[i].Module == module &&
-				isOurs(found, tx.Calls[i].Encoded, tx.Results[i].Encoded) {
-				if found++; found == count {
+			if tx.Block.Height > above && tx.Calls[i].Module == module {
+				if found += ours(found, tx.Calls[i].Encoded, tx.Results[i].Encoded); found == count {
 					return tx, nil
 				}
 			}
 		}
 		return tx, refuse("claim", "it does not show that transaction %s made this write", w.TxID)
 	})
+}
+
+func encodes(encoded []byte, call proto.Message) bool {
+	signed := call.ProtoReflect().New().Interface()
+	return proto.Unmarshal(encoded, signed) == nil && proto.Equal(signed, call)
+}
+
+func countIf(holds bool) int {
+	if holds {
+		return 1
+	}
+	return 0
 }

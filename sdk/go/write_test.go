@@ -48,11 +48,11 @@ func TestAnAppendWhoseOutcomeStaysUnknownSaysHowToRepeatIt(t *testing.T) {
 }
 
 func TestALaterRefusalDoesNotHideThatAnAppendIsPending(t *testing.T) {
-	for options, isUnknown := range map[AppendOptions]bool{{IfIndex: 3}: true, {IfIndex: 1}: false, {ID: "id"}: false} {
+	for options, isUnknown := range map[*AppendOptions]bool{{IfIndex: 3}: true, {IfIndex: 1}: false, {ID: "id"}: false} {
 		chain := newChain()
 		chain.add("alice", "id", []byte("other"))
 		client := connect(t, Config{}, chain.node("alice", on("log.append", always(hangUp))), chain.node("alice", nil))
-		err := errorOf(client.Append(t.Context(), testLog, nil, &options))
+		err := errorOf(client.Append(t.Context(), testLog, nil, options))
 		equal(t, is[*UnmetError](err) || is[*ConflictError](err), true)
 		equal(t, is[*OutcomeUnknownError](err), isUnknown)
 	}

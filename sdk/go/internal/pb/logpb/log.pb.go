@@ -447,6 +447,7 @@ type Log struct {
 	Newest        int64                  `protobuf:"varint,2,opt,name=newest,proto3" json:"newest,omitempty"`
 	Hash          []byte                 `protobuf:"bytes,3,opt,name=hash,proto3" json:"hash,omitempty"`
 	Agreement     *Agreement             `protobuf:"bytes,4,opt,name=agreement,proto3" json:"agreement,omitempty"`
+	Tree          *Tree                  `protobuf:"bytes,5,opt,name=tree,proto3" json:"tree,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -509,6 +510,65 @@ func (x *Log) GetAgreement() *Agreement {
 	return nil
 }
 
+func (x *Log) GetTree() *Tree {
+	if x != nil {
+		return x.Tree
+	}
+	return nil
+}
+
+type Tree struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	First         int64                  `protobuf:"varint,1,opt,name=first,proto3" json:"first,omitempty"`
+	Root          []byte                 `protobuf:"bytes,2,opt,name=root,proto3" json:"root,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Tree) Reset() {
+	*x = Tree{}
+	mi := &file_quorate_sdk_log_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Tree) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Tree) ProtoMessage() {}
+
+func (x *Tree) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_sdk_log_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Tree.ProtoReflect.Descriptor instead.
+func (*Tree) Descriptor() ([]byte, []int) {
+	return file_quorate_sdk_log_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *Tree) GetFirst() int64 {
+	if x != nil {
+		return x.First
+	}
+	return 0
+}
+
+func (x *Tree) GetRoot() []byte {
+	if x != nil {
+		return x.Root
+	}
+	return nil
+}
+
 type Agreement struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Agreed        *AgreedState           `protobuf:"bytes,1,opt,name=agreed,proto3" json:"agreed,omitempty"`
@@ -522,7 +582,7 @@ type Agreement struct {
 
 func (x *Agreement) Reset() {
 	*x = Agreement{}
-	mi := &file_quorate_sdk_log_proto_msgTypes[7]
+	mi := &file_quorate_sdk_log_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -534,7 +594,7 @@ func (x *Agreement) String() string {
 func (*Agreement) ProtoMessage() {}
 
 func (x *Agreement) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_sdk_log_proto_msgTypes[7]
+	mi := &file_quorate_sdk_log_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -547,7 +607,7 @@ func (x *Agreement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Agreement.ProtoReflect.Descriptor instead.
 func (*Agreement) Descriptor() ([]byte, []int) {
-	return file_quorate_sdk_log_proto_rawDescGZIP(), []int{7}
+	return file_quorate_sdk_log_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Agreement) GetAgreed() *AgreedState {
@@ -595,7 +655,7 @@ type AgreedState struct {
 
 func (x *AgreedState) Reset() {
 	*x = AgreedState{}
-	mi := &file_quorate_sdk_log_proto_msgTypes[8]
+	mi := &file_quorate_sdk_log_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -607,7 +667,7 @@ func (x *AgreedState) String() string {
 func (*AgreedState) ProtoMessage() {}
 
 func (x *AgreedState) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_sdk_log_proto_msgTypes[8]
+	mi := &file_quorate_sdk_log_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -620,7 +680,7 @@ func (x *AgreedState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgreedState.ProtoReflect.Descriptor instead.
 func (*AgreedState) Descriptor() ([]byte, []int) {
-	return file_quorate_sdk_log_proto_rawDescGZIP(), []int{8}
+	return file_quorate_sdk_log_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *AgreedState) GetIndex() int64 {
@@ -647,13 +707,17 @@ type Entry struct {
 	Time          int64                  `protobuf:"varint,6,opt,name=time,proto3" json:"time,omitempty"`
 	Id            string                 `protobuf:"bytes,7,opt,name=id,proto3" json:"id,omitempty"`
 	Data          []byte                 `protobuf:"bytes,8,opt,name=data,proto3" json:"data,omitempty"`
+	EntryKey      []byte                 `protobuf:"bytes,9,opt,name=entry_key,json=entryKey,proto3" json:"entry_key,omitempty"`
+	Headers       []*Header              `protobuf:"bytes,10,rep,name=headers,proto3" json:"headers,omitempty"`
+	Producer      string                 `protobuf:"bytes,11,opt,name=producer,proto3" json:"producer,omitempty"`
+	Sequence      int64                  `protobuf:"varint,12,opt,name=sequence,proto3" json:"sequence,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Entry) Reset() {
 	*x = Entry{}
-	mi := &file_quorate_sdk_log_proto_msgTypes[9]
+	mi := &file_quorate_sdk_log_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -665,7 +729,7 @@ func (x *Entry) String() string {
 func (*Entry) ProtoMessage() {}
 
 func (x *Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_sdk_log_proto_msgTypes[9]
+	mi := &file_quorate_sdk_log_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -678,7 +742,7 @@ func (x *Entry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Entry.ProtoReflect.Descriptor instead.
 func (*Entry) Descriptor() ([]byte, []int) {
-	return file_quorate_sdk_log_proto_rawDescGZIP(), []int{9}
+	return file_quorate_sdk_log_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Entry) GetIndex() int64 {
@@ -737,6 +801,86 @@ func (x *Entry) GetData() []byte {
 	return nil
 }
 
+func (x *Entry) GetEntryKey() []byte {
+	if x != nil {
+		return x.EntryKey
+	}
+	return nil
+}
+
+func (x *Entry) GetHeaders() []*Header {
+	if x != nil {
+		return x.Headers
+	}
+	return nil
+}
+
+func (x *Entry) GetProducer() string {
+	if x != nil {
+		return x.Producer
+	}
+	return ""
+}
+
+func (x *Entry) GetSequence() int64 {
+	if x != nil {
+		return x.Sequence
+	}
+	return 0
+}
+
+type Header struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Value         []byte                 `protobuf:"bytes,2,opt,name=value,proto3" json:"value,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Header) Reset() {
+	*x = Header{}
+	mi := &file_quorate_sdk_log_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Header) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Header) ProtoMessage() {}
+
+func (x *Header) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_sdk_log_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Header.ProtoReflect.Descriptor instead.
+func (*Header) Descriptor() ([]byte, []int) {
+	return file_quorate_sdk_log_proto_rawDescGZIP(), []int{11}
+}
+
+func (x *Header) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *Header) GetValue() []byte {
+	if x != nil {
+		return x.Value
+	}
+	return nil
+}
+
 type Position struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Index         int64                  `protobuf:"varint,1,opt,name=index,proto3" json:"index,omitempty"`
@@ -746,7 +890,7 @@ type Position struct {
 
 func (x *Position) Reset() {
 	*x = Position{}
-	mi := &file_quorate_sdk_log_proto_msgTypes[10]
+	mi := &file_quorate_sdk_log_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -758,7 +902,7 @@ func (x *Position) String() string {
 func (*Position) ProtoMessage() {}
 
 func (x *Position) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_sdk_log_proto_msgTypes[10]
+	mi := &file_quorate_sdk_log_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -771,7 +915,7 @@ func (x *Position) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Position.ProtoReflect.Descriptor instead.
 func (*Position) Descriptor() ([]byte, []int) {
-	return file_quorate_sdk_log_proto_rawDescGZIP(), []int{10}
+	return file_quorate_sdk_log_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Position) GetIndex() int64 {
@@ -813,12 +957,16 @@ const file_quorate_sdk_log_proto_rawDesc = "" +
 	"\aTrimmed\x12\x14\n" +
 	"\x05count\x18\x01 \x01(\x03R\x05count\x12\x16\n" +
 	"\x06oldest\x18\x02 \x01(\x03R\x06oldest\x12\x12\n" +
-	"\x04more\x18\x03 \x01(\bR\x04more\"\x83\x01\n" +
+	"\x04more\x18\x03 \x01(\bR\x04more\"\xae\x01\n" +
 	"\x03Log\x12\x16\n" +
 	"\x06oldest\x18\x01 \x01(\x03R\x06oldest\x12\x16\n" +
 	"\x06newest\x18\x02 \x01(\x03R\x06newest\x12\x12\n" +
 	"\x04hash\x18\x03 \x01(\fR\x04hash\x128\n" +
-	"\tagreement\x18\x04 \x01(\v2\x1a.quorate_sdk.log.AgreementR\tagreement\"\xb1\x01\n" +
+	"\tagreement\x18\x04 \x01(\v2\x1a.quorate_sdk.log.AgreementR\tagreement\x12)\n" +
+	"\x04tree\x18\x05 \x01(\v2\x15.quorate_sdk.log.TreeR\x04tree\"0\n" +
+	"\x04Tree\x12\x14\n" +
+	"\x05first\x18\x01 \x01(\x03R\x05first\x12\x12\n" +
+	"\x04root\x18\x02 \x01(\fR\x04root\"\xb1\x01\n" +
 	"\tAgreement\x124\n" +
 	"\x06agreed\x18\x01 \x01(\v2\x1c.quorate_sdk.log.AgreedStateR\x06agreed\x12\x10\n" +
 	"\x03due\x18\x02 \x01(\x03R\x03due\x12\x14\n" +
@@ -827,7 +975,7 @@ const file_quorate_sdk_log_proto_rawDesc = "" +
 	"\fprepaid_from\x18\x05 \x01(\x03R\vprepaidFrom\";\n" +
 	"\vAgreedState\x12\x14\n" +
 	"\x05index\x18\x01 \x01(\x03R\x05index\x12\x16\n" +
-	"\x06digest\x18\x02 \x01(\fR\x06digest\"\xbc\x01\n" +
+	"\x06digest\x18\x02 \x01(\fR\x06digest\"\xc4\x02\n" +
 	"\x05Entry\x12\x14\n" +
 	"\x05index\x18\x01 \x01(\x03R\x05index\x12#\n" +
 	"\rprevious_hash\x18\x02 \x01(\fR\fpreviousHash\x12\x16\n" +
@@ -836,7 +984,15 @@ const file_quorate_sdk_log_proto_rawDesc = "" +
 	"\x06height\x18\x05 \x01(\x03R\x06height\x12\x12\n" +
 	"\x04time\x18\x06 \x01(\x03R\x04time\x12\x0e\n" +
 	"\x02id\x18\a \x01(\tR\x02id\x12\x12\n" +
-	"\x04data\x18\b \x01(\fR\x04data\" \n" +
+	"\x04data\x18\b \x01(\fR\x04data\x12\x1b\n" +
+	"\tentry_key\x18\t \x01(\fR\bentryKey\x121\n" +
+	"\aheaders\x18\n" +
+	" \x03(\v2\x17.quorate_sdk.log.HeaderR\aheaders\x12\x1a\n" +
+	"\bproducer\x18\v \x01(\tR\bproducer\x12\x1a\n" +
+	"\bsequence\x18\f \x01(\x03R\bsequence\"2\n" +
+	"\x06Header\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\fR\x05value\" \n" +
 	"\bPosition\x12\x14\n" +
 	"\x05index\x18\x01 \x01(\x03R\x05index*V\n" +
 	"\rAttestOutcome\x12\x1e\n" +
@@ -859,7 +1015,7 @@ func file_quorate_sdk_log_proto_rawDescGZIP() []byte {
 }
 
 var file_quorate_sdk_log_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_quorate_sdk_log_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
+var file_quorate_sdk_log_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
 var file_quorate_sdk_log_proto_goTypes = []any{
 	(AttestOutcome)(0),          // 0: quorate_sdk.log.AttestOutcome
 	(*Settings)(nil),            // 1: quorate_sdk.log.Settings
@@ -869,21 +1025,25 @@ var file_quorate_sdk_log_proto_goTypes = []any{
 	(*Attest)(nil),              // 5: quorate_sdk.log.Attest
 	(*Trimmed)(nil),             // 6: quorate_sdk.log.Trimmed
 	(*Log)(nil),                 // 7: quorate_sdk.log.Log
-	(*Agreement)(nil),           // 8: quorate_sdk.log.Agreement
-	(*AgreedState)(nil),         // 9: quorate_sdk.log.AgreedState
-	(*Entry)(nil),               // 10: quorate_sdk.log.Entry
-	(*Position)(nil),            // 11: quorate_sdk.log.Position
+	(*Tree)(nil),                // 8: quorate_sdk.log.Tree
+	(*Agreement)(nil),           // 9: quorate_sdk.log.Agreement
+	(*AgreedState)(nil),         // 10: quorate_sdk.log.AgreedState
+	(*Entry)(nil),               // 11: quorate_sdk.log.Entry
+	(*Header)(nil),              // 12: quorate_sdk.log.Header
+	(*Position)(nil),            // 13: quorate_sdk.log.Position
 }
 var file_quorate_sdk_log_proto_depIdxs = []int32{
-	2, // 0: quorate_sdk.log.Settings.shared:type_name -> quorate_sdk.log.SharedLog
-	3, // 1: quorate_sdk.log.SharedLog.attestation:type_name -> quorate_sdk.log.AttestationSettings
-	8, // 2: quorate_sdk.log.Log.agreement:type_name -> quorate_sdk.log.Agreement
-	9, // 3: quorate_sdk.log.Agreement.agreed:type_name -> quorate_sdk.log.AgreedState
-	4, // [4:4] is the sub-list for method output_type
-	4, // [4:4] is the sub-list for method input_type
-	4, // [4:4] is the sub-list for extension type_name
-	4, // [4:4] is the sub-list for extension extendee
-	0, // [0:4] is the sub-list for field type_name
+	2,  // 0: quorate_sdk.log.Settings.shared:type_name -> quorate_sdk.log.SharedLog
+	3,  // 1: quorate_sdk.log.SharedLog.attestation:type_name -> quorate_sdk.log.AttestationSettings
+	9,  // 2: quorate_sdk.log.Log.agreement:type_name -> quorate_sdk.log.Agreement
+	8,  // 3: quorate_sdk.log.Log.tree:type_name -> quorate_sdk.log.Tree
+	10, // 4: quorate_sdk.log.Agreement.agreed:type_name -> quorate_sdk.log.AgreedState
+	12, // 5: quorate_sdk.log.Entry.headers:type_name -> quorate_sdk.log.Header
+	6,  // [6:6] is the sub-list for method output_type
+	6,  // [6:6] is the sub-list for method input_type
+	6,  // [6:6] is the sub-list for extension type_name
+	6,  // [6:6] is the sub-list for extension extendee
+	0,  // [0:6] is the sub-list for field type_name
 }
 
 func init() { file_quorate_sdk_log_proto_init() }
@@ -898,7 +1058,7 @@ func file_quorate_sdk_log_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_sdk_log_proto_rawDesc), len(file_quorate_sdk_log_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   11,
+			NumMessages:   13,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

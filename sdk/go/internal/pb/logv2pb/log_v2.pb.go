@@ -90,212 +90,6 @@ func (x *Settings) GetExpiring() []string {
 	return nil
 }
 
-type Call struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// Types that are valid to be assigned to Kind:
-	//
-	//	*Call_Append
-	//	*Call_Trim
-	//	*Call_Attest
-	//	*Call_AttestAgain
-	//	*Call_Share
-	Kind          isCall_Kind `protobuf_oneof:"kind"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *Call) Reset() {
-	*x = Call{}
-	mi := &file_quorate_sdk_log_v2_proto_msgTypes[1]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *Call) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*Call) ProtoMessage() {}
-
-func (x *Call) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_sdk_log_v2_proto_msgTypes[1]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use Call.ProtoReflect.Descriptor instead.
-func (*Call) Descriptor() ([]byte, []int) {
-	return file_quorate_sdk_log_v2_proto_rawDescGZIP(), []int{1}
-}
-
-func (x *Call) GetKind() isCall_Kind {
-	if x != nil {
-		return x.Kind
-	}
-	return nil
-}
-
-func (x *Call) GetAppend() *Append {
-	if x != nil {
-		if x, ok := x.Kind.(*Call_Append); ok {
-			return x.Append
-		}
-	}
-	return nil
-}
-
-func (x *Call) GetTrim() *logpb.Trim {
-	if x != nil {
-		if x, ok := x.Kind.(*Call_Trim); ok {
-			return x.Trim
-		}
-	}
-	return nil
-}
-
-func (x *Call) GetAttest() *logpb.Attest {
-	if x != nil {
-		if x, ok := x.Kind.(*Call_Attest); ok {
-			return x.Attest
-		}
-	}
-	return nil
-}
-
-func (x *Call) GetAttestAgain() *logpb.Attest {
-	if x != nil {
-		if x, ok := x.Kind.(*Call_AttestAgain); ok {
-			return x.AttestAgain
-		}
-	}
-	return nil
-}
-
-func (x *Call) GetShare() *Share {
-	if x != nil {
-		if x, ok := x.Kind.(*Call_Share); ok {
-			return x.Share
-		}
-	}
-	return nil
-}
-
-type isCall_Kind interface {
-	isCall_Kind()
-}
-
-type Call_Append struct {
-	Append *Append `protobuf:"bytes,1,opt,name=append,proto3,oneof"`
-}
-
-type Call_Trim struct {
-	Trim *logpb.Trim `protobuf:"bytes,2,opt,name=trim,proto3,oneof"`
-}
-
-type Call_Attest struct {
-	Attest *logpb.Attest `protobuf:"bytes,3,opt,name=attest,proto3,oneof"`
-}
-
-type Call_AttestAgain struct {
-	AttestAgain *logpb.Attest `protobuf:"bytes,4,opt,name=attest_again,json=attestAgain,proto3,oneof"`
-}
-
-type Call_Share struct {
-	Share *Share `protobuf:"bytes,5,opt,name=share,proto3,oneof"`
-}
-
-func (*Call_Append) isCall_Kind() {}
-
-func (*Call_Trim) isCall_Kind() {}
-
-func (*Call_Attest) isCall_Kind() {}
-
-func (*Call_AttestAgain) isCall_Kind() {}
-
-func (*Call_Share) isCall_Kind() {}
-
-type Append struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Log           string                 `protobuf:"bytes,1,opt,name=log,proto3" json:"log,omitempty"`
-	Data          []byte                 `protobuf:"bytes,2,opt,name=data,proto3" json:"data,omitempty"`
-	Id            string                 `protobuf:"bytes,3,opt,name=id,proto3" json:"id,omitempty"`
-	IfIndex       *int64                 `protobuf:"varint,4,opt,name=if_index,json=ifIndex,proto3,oneof" json:"if_index,omitempty"`
-	IfRevision    *int64                 `protobuf:"varint,5,opt,name=if_revision,json=ifRevision,proto3,oneof" json:"if_revision,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *Append) Reset() {
-	*x = Append{}
-	mi := &file_quorate_sdk_log_v2_proto_msgTypes[2]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *Append) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*Append) ProtoMessage() {}
-
-func (x *Append) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_sdk_log_v2_proto_msgTypes[2]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use Append.ProtoReflect.Descriptor instead.
-func (*Append) Descriptor() ([]byte, []int) {
-	return file_quorate_sdk_log_v2_proto_rawDescGZIP(), []int{2}
-}
-
-func (x *Append) GetLog() string {
-	if x != nil {
-		return x.Log
-	}
-	return ""
-}
-
-func (x *Append) GetData() []byte {
-	if x != nil {
-		return x.Data
-	}
-	return nil
-}
-
-func (x *Append) GetId() string {
-	if x != nil {
-		return x.Id
-	}
-	return ""
-}
-
-func (x *Append) GetIfIndex() int64 {
-	if x != nil && x.IfIndex != nil {
-		return *x.IfIndex
-	}
-	return 0
-}
-
-func (x *Append) GetIfRevision() int64 {
-	if x != nil && x.IfRevision != nil {
-		return *x.IfRevision
-	}
-	return 0
-}
-
 type Share struct {
 	state           protoimpl.MessageState `protogen:"open.v1"`
 	Log             string                 `protobuf:"bytes,1,opt,name=log,proto3" json:"log,omitempty"`
@@ -308,7 +102,7 @@ type Share struct {
 
 func (x *Share) Reset() {
 	*x = Share{}
-	mi := &file_quorate_sdk_log_v2_proto_msgTypes[3]
+	mi := &file_quorate_sdk_log_v2_proto_msgTypes[1]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -320,7 +114,7 @@ func (x *Share) String() string {
 func (*Share) ProtoMessage() {}
 
 func (x *Share) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_sdk_log_v2_proto_msgTypes[3]
+	mi := &file_quorate_sdk_log_v2_proto_msgTypes[1]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -333,7 +127,7 @@ func (x *Share) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Share.ProtoReflect.Descriptor instead.
 func (*Share) Descriptor() ([]byte, []int) {
-	return file_quorate_sdk_log_v2_proto_rawDescGZIP(), []int{3}
+	return file_quorate_sdk_log_v2_proto_rawDescGZIP(), []int{1}
 }
 
 func (x *Share) GetLog() string {
@@ -364,168 +158,6 @@ func (x *Share) GetExpire() bool {
 	return false
 }
 
-type Result struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// Types that are valid to be assigned to Kind:
-	//
-	//	*Result_Appended
-	//	*Result_Repeated
-	//	*Result_Conflict
-	//	*Result_Unmet
-	//	*Result_Trimmed
-	//	*Result_Attested
-	//	*Result_Shared
-	Kind          isResult_Kind `protobuf_oneof:"kind"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *Result) Reset() {
-	*x = Result{}
-	mi := &file_quorate_sdk_log_v2_proto_msgTypes[4]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *Result) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*Result) ProtoMessage() {}
-
-func (x *Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_sdk_log_v2_proto_msgTypes[4]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use Result.ProtoReflect.Descriptor instead.
-func (*Result) Descriptor() ([]byte, []int) {
-	return file_quorate_sdk_log_v2_proto_rawDescGZIP(), []int{4}
-}
-
-func (x *Result) GetKind() isResult_Kind {
-	if x != nil {
-		return x.Kind
-	}
-	return nil
-}
-
-func (x *Result) GetAppended() int64 {
-	if x != nil {
-		if x, ok := x.Kind.(*Result_Appended); ok {
-			return x.Appended
-		}
-	}
-	return 0
-}
-
-func (x *Result) GetRepeated() int64 {
-	if x != nil {
-		if x, ok := x.Kind.(*Result_Repeated); ok {
-			return x.Repeated
-		}
-	}
-	return 0
-}
-
-func (x *Result) GetConflict() int64 {
-	if x != nil {
-		if x, ok := x.Kind.(*Result_Conflict); ok {
-			return x.Conflict
-		}
-	}
-	return 0
-}
-
-func (x *Result) GetUnmet() int64 {
-	if x != nil {
-		if x, ok := x.Kind.(*Result_Unmet); ok {
-			return x.Unmet
-		}
-	}
-	return 0
-}
-
-func (x *Result) GetTrimmed() *logpb.Trimmed {
-	if x != nil {
-		if x, ok := x.Kind.(*Result_Trimmed); ok {
-			return x.Trimmed
-		}
-	}
-	return nil
-}
-
-func (x *Result) GetAttested() logpb.AttestOutcome {
-	if x != nil {
-		if x, ok := x.Kind.(*Result_Attested); ok {
-			return x.Attested
-		}
-	}
-	return logpb.AttestOutcome(0)
-}
-
-func (x *Result) GetShared() int64 {
-	if x != nil {
-		if x, ok := x.Kind.(*Result_Shared); ok {
-			return x.Shared
-		}
-	}
-	return 0
-}
-
-type isResult_Kind interface {
-	isResult_Kind()
-}
-
-type Result_Appended struct {
-	Appended int64 `protobuf:"varint,1,opt,name=appended,proto3,oneof"`
-}
-
-type Result_Repeated struct {
-	Repeated int64 `protobuf:"varint,2,opt,name=repeated,proto3,oneof"`
-}
-
-type Result_Conflict struct {
-	Conflict int64 `protobuf:"varint,3,opt,name=conflict,proto3,oneof"`
-}
-
-type Result_Unmet struct {
-	Unmet int64 `protobuf:"varint,4,opt,name=unmet,proto3,oneof"`
-}
-
-type Result_Trimmed struct {
-	Trimmed *logpb.Trimmed `protobuf:"bytes,5,opt,name=trimmed,proto3,oneof"`
-}
-
-type Result_Attested struct {
-	Attested logpb.AttestOutcome `protobuf:"varint,6,opt,name=attested,proto3,enum=quorate_sdk.log.AttestOutcome,oneof"`
-}
-
-type Result_Shared struct {
-	Shared int64 `protobuf:"varint,7,opt,name=shared,proto3,oneof"`
-}
-
-func (*Result_Appended) isResult_Kind() {}
-
-func (*Result_Repeated) isResult_Kind() {}
-
-func (*Result_Conflict) isResult_Kind() {}
-
-func (*Result_Unmet) isResult_Kind() {}
-
-func (*Result_Trimmed) isResult_Kind() {}
-
-func (*Result_Attested) isResult_Kind() {}
-
-func (*Result_Shared) isResult_Kind() {}
-
 var File_quorate_sdk_log_v2_proto protoreflect.FileDescriptor
 
 const file_quorate_sdk_log_v2_proto_rawDesc = "" +
@@ -538,37 +170,12 @@ const file_quorate_sdk_log_v2_proto_rawDesc = "" +
 	"\bexpiring\x18\x04 \x03(\tR\bexpiringB\f\n" +
 	"\n" +
 	"_max_bytesB\v\n" +
-	"\t_max_logs\"\x95\x02\n" +
-	"\x04Call\x124\n" +
-	"\x06append\x18\x01 \x01(\v2\x1a.quorate_sdk.log.v2.AppendH\x00R\x06append\x12+\n" +
-	"\x04trim\x18\x02 \x01(\v2\x15.quorate_sdk.log.TrimH\x00R\x04trim\x121\n" +
-	"\x06attest\x18\x03 \x01(\v2\x17.quorate_sdk.log.AttestH\x00R\x06attest\x12<\n" +
-	"\fattest_again\x18\x04 \x01(\v2\x17.quorate_sdk.log.AttestH\x00R\vattestAgain\x121\n" +
-	"\x05share\x18\x05 \x01(\v2\x19.quorate_sdk.log.v2.ShareH\x00R\x05shareB\x06\n" +
-	"\x04kind\"\xa1\x01\n" +
-	"\x06Append\x12\x10\n" +
-	"\x03log\x18\x01 \x01(\tR\x03log\x12\x12\n" +
-	"\x04data\x18\x02 \x01(\fR\x04data\x12\x0e\n" +
-	"\x02id\x18\x03 \x01(\tR\x02id\x12\x1e\n" +
-	"\bif_index\x18\x04 \x01(\x03H\x00R\aifIndex\x88\x01\x01\x12$\n" +
-	"\vif_revision\x18\x05 \x01(\x03H\x01R\n" +
-	"ifRevision\x88\x01\x01B\v\n" +
-	"\t_if_indexB\x0e\n" +
-	"\f_if_revision\"v\n" +
+	"\t_max_logs\"v\n" +
 	"\x05Share\x12\x10\n" +
 	"\x03log\x18\x01 \x01(\tR\x03log\x12\x18\n" +
 	"\awriters\x18\x02 \x03(\tR\awriters\x12)\n" +
 	"\x10retention_millis\x18\x03 \x01(\x03R\x0fretentionMillis\x12\x16\n" +
-	"\x06expire\x18\x04 \x01(\bR\x06expire\"\x90\x02\n" +
-	"\x06Result\x12\x1c\n" +
-	"\bappended\x18\x01 \x01(\x03H\x00R\bappended\x12\x1c\n" +
-	"\brepeated\x18\x02 \x01(\x03H\x00R\brepeated\x12\x1c\n" +
-	"\bconflict\x18\x03 \x01(\x03H\x00R\bconflict\x12\x16\n" +
-	"\x05unmet\x18\x04 \x01(\x03H\x00R\x05unmet\x124\n" +
-	"\atrimmed\x18\x05 \x01(\v2\x18.quorate_sdk.log.TrimmedH\x00R\atrimmed\x12<\n" +
-	"\battested\x18\x06 \x01(\x0e2\x1e.quorate_sdk.log.AttestOutcomeH\x00R\battested\x12\x18\n" +
-	"\x06shared\x18\a \x01(\x03H\x00R\x06sharedB\x06\n" +
-	"\x04kindB'Z%quorate.io/sdk/go/internal/pb/logv2pbb\x06proto3"
+	"\x06expire\x18\x04 \x01(\bR\x06expireB'Z%quorate.io/sdk/go/internal/pb/logv2pbb\x06proto3"
 
 var (
 	file_quorate_sdk_log_v2_proto_rawDescOnce sync.Once
@@ -582,33 +189,19 @@ func file_quorate_sdk_log_v2_proto_rawDescGZIP() []byte {
 	return file_quorate_sdk_log_v2_proto_rawDescData
 }
 
-var file_quorate_sdk_log_v2_proto_msgTypes = make([]protoimpl.MessageInfo, 5)
+var file_quorate_sdk_log_v2_proto_msgTypes = make([]protoimpl.MessageInfo, 2)
 var file_quorate_sdk_log_v2_proto_goTypes = []any{
-	(*Settings)(nil),         // 0: quorate_sdk.log.v2.Settings
-	(*Call)(nil),             // 1: quorate_sdk.log.v2.Call
-	(*Append)(nil),           // 2: quorate_sdk.log.v2.Append
-	(*Share)(nil),            // 3: quorate_sdk.log.v2.Share
-	(*Result)(nil),           // 4: quorate_sdk.log.v2.Result
-	(*logpb.SharedLog)(nil),  // 5: quorate_sdk.log.SharedLog
-	(*logpb.Trim)(nil),       // 6: quorate_sdk.log.Trim
-	(*logpb.Attest)(nil),     // 7: quorate_sdk.log.Attest
-	(*logpb.Trimmed)(nil),    // 8: quorate_sdk.log.Trimmed
-	(logpb.AttestOutcome)(0), // 9: quorate_sdk.log.AttestOutcome
+	(*Settings)(nil),        // 0: quorate_sdk.log.v2.Settings
+	(*Share)(nil),           // 1: quorate_sdk.log.v2.Share
+	(*logpb.SharedLog)(nil), // 2: quorate_sdk.log.SharedLog
 }
 var file_quorate_sdk_log_v2_proto_depIdxs = []int32{
-	5, // 0: quorate_sdk.log.v2.Settings.shared:type_name -> quorate_sdk.log.SharedLog
-	2, // 1: quorate_sdk.log.v2.Call.append:type_name -> quorate_sdk.log.v2.Append
-	6, // 2: quorate_sdk.log.v2.Call.trim:type_name -> quorate_sdk.log.Trim
-	7, // 3: quorate_sdk.log.v2.Call.attest:type_name -> quorate_sdk.log.Attest
-	7, // 4: quorate_sdk.log.v2.Call.attest_again:type_name -> quorate_sdk.log.Attest
-	3, // 5: quorate_sdk.log.v2.Call.share:type_name -> quorate_sdk.log.v2.Share
-	8, // 6: quorate_sdk.log.v2.Result.trimmed:type_name -> quorate_sdk.log.Trimmed
-	9, // 7: quorate_sdk.log.v2.Result.attested:type_name -> quorate_sdk.log.AttestOutcome
-	8, // [8:8] is the sub-list for method output_type
-	8, // [8:8] is the sub-list for method input_type
-	8, // [8:8] is the sub-list for extension type_name
-	8, // [8:8] is the sub-list for extension extendee
-	0, // [0:8] is the sub-list for field type_name
+	2, // 0: quorate_sdk.log.v2.Settings.shared:type_name -> quorate_sdk.log.SharedLog
+	1, // [1:1] is the sub-list for method output_type
+	1, // [1:1] is the sub-list for method input_type
+	1, // [1:1] is the sub-list for extension type_name
+	1, // [1:1] is the sub-list for extension extendee
+	0, // [0:1] is the sub-list for field type_name
 }
 
 func init() { file_quorate_sdk_log_v2_proto_init() }
@@ -617,30 +210,13 @@ func file_quorate_sdk_log_v2_proto_init() {
 		return
 	}
 	file_quorate_sdk_log_v2_proto_msgTypes[0].OneofWrappers = []any{}
-	file_quorate_sdk_log_v2_proto_msgTypes[1].OneofWrappers = []any{
-		(*Call_Append)(nil),
-		(*Call_Trim)(nil),
-		(*Call_Attest)(nil),
-		(*Call_AttestAgain)(nil),
-		(*Call_Share)(nil),
-	}
-	file_quorate_sdk_log_v2_proto_msgTypes[2].OneofWrappers = []any{}
-	file_quorate_sdk_log_v2_proto_msgTypes[4].OneofWrappers = []any{
-		(*Result_Appended)(nil),
-		(*Result_Repeated)(nil),
-		(*Result_Conflict)(nil),
-		(*Result_Unmet)(nil),
-		(*Result_Trimmed)(nil),
-		(*Result_Attested)(nil),
-		(*Result_Shared)(nil),
-	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_sdk_log_v2_proto_rawDesc), len(file_quorate_sdk_log_v2_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   5,
+			NumMessages:   2,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -703,6 +703,7 @@ type EntriesClaim struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Entries       []*EntryClaim          `protobuf:"bytes,1,rep,name=entries,proto3" json:"entries,omitempty"`
 	Predecessors  [][]byte               `protobuf:"bytes,2,rep,name=predecessors,proto3" json:"predecessors,omitempty"`
+	Runs          []*Run                 `protobuf:"bytes,3,rep,name=runs,proto3" json:"runs,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -751,6 +752,65 @@ func (x *EntriesClaim) GetPredecessors() [][]byte {
 	return nil
 }
 
+func (x *EntriesClaim) GetRuns() []*Run {
+	if x != nil {
+		return x.Runs
+	}
+	return nil
+}
+
+type Run struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Values        [][]byte               `protobuf:"bytes,1,rep,name=values,proto3" json:"values,omitempty"`
+	Siblings      [][]byte               `protobuf:"bytes,2,rep,name=siblings,proto3" json:"siblings,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Run) Reset() {
+	*x = Run{}
+	mi := &file_quorate_sdk_wire_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Run) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Run) ProtoMessage() {}
+
+func (x *Run) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_sdk_wire_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Run.ProtoReflect.Descriptor instead.
+func (*Run) Descriptor() ([]byte, []int) {
+	return file_quorate_sdk_wire_proto_rawDescGZIP(), []int{11}
+}
+
+func (x *Run) GetValues() [][]byte {
+	if x != nil {
+		return x.Values
+	}
+	return nil
+}
+
+func (x *Run) GetSiblings() [][]byte {
+	if x != nil {
+		return x.Siblings
+	}
+	return nil
+}
+
 type Leaf struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	KeyHash       []byte                 `protobuf:"bytes,1,opt,name=key_hash,json=keyHash,proto3" json:"key_hash,omitempty"`
@@ -761,7 +821,7 @@ type Leaf struct {
 
 func (x *Leaf) Reset() {
 	*x = Leaf{}
-	mi := &file_quorate_sdk_wire_proto_msgTypes[11]
+	mi := &file_quorate_sdk_wire_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -773,7 +833,7 @@ func (x *Leaf) String() string {
 func (*Leaf) ProtoMessage() {}
 
 func (x *Leaf) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_sdk_wire_proto_msgTypes[11]
+	mi := &file_quorate_sdk_wire_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -786,7 +846,7 @@ func (x *Leaf) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leaf.ProtoReflect.Descriptor instead.
 func (*Leaf) Descriptor() ([]byte, []int) {
-	return file_quorate_sdk_wire_proto_rawDescGZIP(), []int{11}
+	return file_quorate_sdk_wire_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Leaf) GetKeyHash() []byte {
@@ -815,7 +875,7 @@ type UnexecutedClaim struct {
 
 func (x *UnexecutedClaim) Reset() {
 	*x = UnexecutedClaim{}
-	mi := &file_quorate_sdk_wire_proto_msgTypes[12]
+	mi := &file_quorate_sdk_wire_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -827,7 +887,7 @@ func (x *UnexecutedClaim) String() string {
 func (*UnexecutedClaim) ProtoMessage() {}
 
 func (x *UnexecutedClaim) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_sdk_wire_proto_msgTypes[12]
+	mi := &file_quorate_sdk_wire_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -840,7 +900,7 @@ func (x *UnexecutedClaim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnexecutedClaim.ProtoReflect.Descriptor instead.
 func (*UnexecutedClaim) Descriptor() ([]byte, []int) {
-	return file_quorate_sdk_wire_proto_rawDescGZIP(), []int{12}
+	return file_quorate_sdk_wire_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *UnexecutedClaim) GetId() []byte {
@@ -881,7 +941,7 @@ type Gap struct {
 
 func (x *Gap) Reset() {
 	*x = Gap{}
-	mi := &file_quorate_sdk_wire_proto_msgTypes[13]
+	mi := &file_quorate_sdk_wire_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -893,7 +953,7 @@ func (x *Gap) String() string {
 func (*Gap) ProtoMessage() {}
 
 func (x *Gap) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_sdk_wire_proto_msgTypes[13]
+	mi := &file_quorate_sdk_wire_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -906,7 +966,7 @@ func (x *Gap) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Gap.ProtoReflect.Descriptor instead.
 func (*Gap) Descriptor() ([]byte, []int) {
-	return file_quorate_sdk_wire_proto_rawDescGZIP(), []int{13}
+	return file_quorate_sdk_wire_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Gap) GetSiblings() [][]byte {
@@ -935,7 +995,7 @@ type ExecutionClaim struct {
 
 func (x *ExecutionClaim) Reset() {
 	*x = ExecutionClaim{}
-	mi := &file_quorate_sdk_wire_proto_msgTypes[14]
+	mi := &file_quorate_sdk_wire_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -947,7 +1007,7 @@ func (x *ExecutionClaim) String() string {
 func (*ExecutionClaim) ProtoMessage() {}
 
 func (x *ExecutionClaim) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_sdk_wire_proto_msgTypes[14]
+	mi := &file_quorate_sdk_wire_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -960,7 +1020,7 @@ func (x *ExecutionClaim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExecutionClaim.ProtoReflect.Descriptor instead.
 func (*ExecutionClaim) Descriptor() ([]byte, []int) {
-	return file_quorate_sdk_wire_proto_rawDescGZIP(), []int{14}
+	return file_quorate_sdk_wire_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *ExecutionClaim) GetResult() []byte {
@@ -1052,10 +1112,14 @@ const file_quorate_sdk_wire_proto_rawDesc = "" +
 	"\bsiblings\x18\x04 \x03(\fR\bsiblings\x12,\n" +
 	"\x05other\x18\x05 \x01(\v2\x16.quorate_sdk.wire.LeafR\x05other\x122\n" +
 	"\x05parts\x18\x06 \x03(\v2\x1c.quorate_sdk.wire.EntryClaimR\x05partsB\b\n" +
-	"\x06_value\"j\n" +
+	"\x06_value\"\x95\x01\n" +
 	"\fEntriesClaim\x126\n" +
 	"\aentries\x18\x01 \x03(\v2\x1c.quorate_sdk.wire.EntryClaimR\aentries\x12\"\n" +
-	"\fpredecessors\x18\x02 \x03(\fR\fpredecessors\"@\n" +
+	"\fpredecessors\x18\x02 \x03(\fR\fpredecessors\x12)\n" +
+	"\x04runs\x18\x03 \x03(\v2\x15.quorate_sdk.wire.RunR\x04runs\"9\n" +
+	"\x03Run\x12\x16\n" +
+	"\x06values\x18\x01 \x03(\fR\x06values\x12\x1a\n" +
+	"\bsiblings\x18\x02 \x03(\fR\bsiblings\"@\n" +
 	"\x04Leaf\x12\x19\n" +
 	"\bkey_hash\x18\x01 \x01(\fR\akeyHash\x12\x1d\n" +
 	"\n" +
@@ -1086,7 +1150,7 @@ func file_quorate_sdk_wire_proto_rawDescGZIP() []byte {
 	return file_quorate_sdk_wire_proto_rawDescData
 }
 
-var file_quorate_sdk_wire_proto_msgTypes = make([]protoimpl.MessageInfo, 15)
+var file_quorate_sdk_wire_proto_msgTypes = make([]protoimpl.MessageInfo, 16)
 var file_quorate_sdk_wire_proto_goTypes = []any{
 	(*Round)(nil),           // 0: quorate_sdk.wire.Round
 	(*Subject)(nil),         // 1: quorate_sdk.wire.Subject
@@ -1099,10 +1163,11 @@ var file_quorate_sdk_wire_proto_goTypes = []any{
 	(*Step)(nil),            // 8: quorate_sdk.wire.Step
 	(*EntryClaim)(nil),      // 9: quorate_sdk.wire.EntryClaim
 	(*EntriesClaim)(nil),    // 10: quorate_sdk.wire.EntriesClaim
-	(*Leaf)(nil),            // 11: quorate_sdk.wire.Leaf
-	(*UnexecutedClaim)(nil), // 12: quorate_sdk.wire.UnexecutedClaim
-	(*Gap)(nil),             // 13: quorate_sdk.wire.Gap
-	(*ExecutionClaim)(nil),  // 14: quorate_sdk.wire.ExecutionClaim
+	(*Run)(nil),             // 11: quorate_sdk.wire.Run
+	(*Leaf)(nil),            // 12: quorate_sdk.wire.Leaf
+	(*UnexecutedClaim)(nil), // 13: quorate_sdk.wire.UnexecutedClaim
+	(*Gap)(nil),             // 14: quorate_sdk.wire.Gap
+	(*ExecutionClaim)(nil),  // 15: quorate_sdk.wire.ExecutionClaim
 }
 var file_quorate_sdk_wire_proto_depIdxs = []int32{
 	0,  // 0: quorate_sdk.wire.Subject.round:type_name -> quorate_sdk.wire.Round
@@ -1112,23 +1177,24 @@ var file_quorate_sdk_wire_proto_depIdxs = []int32{
 	7,  // 4: quorate_sdk.wire.Receipt.checkpoint:type_name -> quorate_sdk.wire.Checkpoint
 	8,  // 5: quorate_sdk.wire.Receipt.steps:type_name -> quorate_sdk.wire.Step
 	9,  // 6: quorate_sdk.wire.Receipt.entry:type_name -> quorate_sdk.wire.EntryClaim
-	14, // 7: quorate_sdk.wire.Receipt.execution:type_name -> quorate_sdk.wire.ExecutionClaim
-	12, // 8: quorate_sdk.wire.Receipt.unexecuted:type_name -> quorate_sdk.wire.UnexecutedClaim
+	15, // 7: quorate_sdk.wire.Receipt.execution:type_name -> quorate_sdk.wire.ExecutionClaim
+	13, // 8: quorate_sdk.wire.Receipt.unexecuted:type_name -> quorate_sdk.wire.UnexecutedClaim
 	10, // 9: quorate_sdk.wire.Receipt.entries:type_name -> quorate_sdk.wire.EntriesClaim
 	4,  // 10: quorate_sdk.wire.Checkpoint.set:type_name -> quorate_sdk.wire.ValidatorSet
 	3,  // 11: quorate_sdk.wire.Step.certificate:type_name -> quorate_sdk.wire.Certificate
 	4,  // 12: quorate_sdk.wire.Step.set:type_name -> quorate_sdk.wire.ValidatorSet
-	11, // 13: quorate_sdk.wire.EntryClaim.other:type_name -> quorate_sdk.wire.Leaf
+	12, // 13: quorate_sdk.wire.EntryClaim.other:type_name -> quorate_sdk.wire.Leaf
 	9,  // 14: quorate_sdk.wire.EntryClaim.parts:type_name -> quorate_sdk.wire.EntryClaim
 	9,  // 15: quorate_sdk.wire.EntriesClaim.entries:type_name -> quorate_sdk.wire.EntryClaim
-	9,  // 16: quorate_sdk.wire.UnexecutedClaim.entry:type_name -> quorate_sdk.wire.EntryClaim
-	13, // 17: quorate_sdk.wire.UnexecutedClaim.gaps:type_name -> quorate_sdk.wire.Gap
-	11, // 18: quorate_sdk.wire.Gap.other:type_name -> quorate_sdk.wire.Leaf
-	19, // [19:19] is the sub-list for method output_type
-	19, // [19:19] is the sub-list for method input_type
-	19, // [19:19] is the sub-list for extension type_name
-	19, // [19:19] is the sub-list for extension extendee
-	0,  // [0:19] is the sub-list for field type_name
+	11, // 16: quorate_sdk.wire.EntriesClaim.runs:type_name -> quorate_sdk.wire.Run
+	9,  // 17: quorate_sdk.wire.UnexecutedClaim.entry:type_name -> quorate_sdk.wire.EntryClaim
+	14, // 18: quorate_sdk.wire.UnexecutedClaim.gaps:type_name -> quorate_sdk.wire.Gap
+	12, // 19: quorate_sdk.wire.Gap.other:type_name -> quorate_sdk.wire.Leaf
+	20, // [20:20] is the sub-list for method output_type
+	20, // [20:20] is the sub-list for method input_type
+	20, // [20:20] is the sub-list for extension type_name
+	20, // [20:20] is the sub-list for extension extendee
+	0,  // [0:20] is the sub-list for field type_name
 }
 
 func init() { file_quorate_sdk_wire_proto_init() }
@@ -1149,7 +1215,7 @@ func file_quorate_sdk_wire_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_sdk_wire_proto_rawDesc), len(file_quorate_sdk_wire_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   15,
+			NumMessages:   16,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -1,4 +1,4 @@
-"""A chain of one validator in memory, whose nodes give real receipts."""
+"""A chain of one validator in memory, whose nodes give real receipts. Its module `log` has version 2."""
 
 import json
 import time
@@ -10,8 +10,9 @@ from google.protobuf.message import Message
 from nacl.signing import SigningKey
 
 from quorate import Client, Genesis, Node
+from quorate._answers import required_bytes
 from quorate._encoding import Header, running_hash, sha256, transaction_id, validators_hash, vote_message
-from quorate._proto import chain_pb2, kv_pb2, log_pb2, log_v2_pb2, transaction_pb2
+from quorate._proto import chain_pb2, kv_pb2, log_pb2, log_v3_pb2, transaction_pb2
 from quorate._proto import wire_pb2 as wire
 from servers import Answer, Json, Raw, Server, error
 
@@ -47,9 +48,9 @@ class Chain:
         for data in entries:
             self.add(data.encode())
 
-    def add(self, data: bytes, entry_id: str = "", member: str = "alice") -> int:
+    def add(self, data: bytes, entry_id: str = "", member: str = "alice", **more: Any) -> int:
         entry = log_pb2.Entry(
-            index=len(self.entries) + 1, previous_hash=self.hash, member=member, id=entry_id, data=data
+            index=len(self.entries) + 1, previous_hash=self.hash, member=member, id=entry_id, data=data, **more
         )
         self.entries.append(entry)
         self._by_id[member, entry_id] = entry
@@ -70,10 +71,12 @@ class Chain:
             match method:
                 case "log.append":
                     return {"result": self._append(member, params)}
+                case "log.appendBatch" if "producer" in params:
+                    return self.numbered(member, params)
                 case "log.appendBatch":
                     return {"result": self._append_batch(member, params)}
                 case "kv.put":
-                    put = kv_pb2.Put(key=params["key"], value=bytes.fromhex(params["valueHex"]))
+                    put = kv_pb2.Put(key=params["key"], value=required_bytes(params, "valueHex"))
                     return {"result": self._execute("kv", [(kv_pb2.Call(put=put), kv_pb2.Result(created=put.key))])}
                 case "chain.receipt" if "tx" in params:
                     return {"result": {"receipt": self.transactions[params["tx"]].hex()}}
@@ -90,6 +93,9 @@ class Chain:
 
         return answer
 
+    def numbered(self, member: str, params: Json) -> Json:
+        return error(NOT_FOUND, code="OLD_LOG_MODULE")
+
     def _append(self, member: str, params: Json) -> Json:
         answer, call, result = self._apply(member, params)
         return answer | self._execute("log", [(call, result)])
@@ -105,8 +111,8 @@ class Chain:
         return {"entries": [each[0] for each in applied], "earlier": earlier, **last}
 
     def _apply(self, member: str, params: Json) -> tuple[Json, Message, Message]:
-        data, index = bytes.fromhex(params["dataHex"]), len(self.entries) + 1
-        call = log_v2_pb2.Append(log=LOG, data=data, id=params["id"], if_index=params.get("ifIndex"))
+        data, index = required_bytes(params, "dataHex"), len(self.entries) + 1
+        call = log_v3_pb2.Append(log=LOG, data=data, id=params["id"], if_index=params.get("ifIndex"))
         if earlier := self._by_id.get((member, call.id)):
             outcome, index = "repeated" if earlier.data == data else "conflict", earlier.index
         elif call.if_index not in (0, index):
@@ -114,8 +120,8 @@ class Chain:
         else:
             outcome, index = "appended", self.add(data, call.id, member)
         field = {"conflict": "conflictIndex", "unmet": "nextIndex"}.get(outcome, "index")
-        result = log_v2_pb2.Result(**dict[str, Any]({outcome: index}))
-        return {"outcome": outcome, field: index}, log_v2_pb2.Call(append=call), result
+        result = log_v3_pb2.Result(**dict[str, Any]({outcome: index}))
+        return {"outcome": outcome, field: index}, log_v3_pb2.Call(append=call), result
 
     def _execute(self, module: str, calls: list[tuple[Message, Message]]) -> Json:
         self.height += 1

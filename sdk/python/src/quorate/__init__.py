@@ -9,6 +9,7 @@ from quorate._claims import (
     Failure,
     KeyState,
     LogRange,
+    LogSelection,
     Row,
     Rows,
     Transaction,
@@ -16,6 +17,7 @@ from quorate._claims import (
 )
 from quorate._client import Client
 from quorate._endpoint import Node
+from quorate._entries import NewEntry
 from quorate._errors import (
     AccessError,
     BehindPositionError,
@@ -42,6 +44,7 @@ from quorate._genesis import Genesis
 from quorate._log import Log, Terms
 from quorate._outcomes import Appended, Outcome
 from quorate._position import Position
+from quorate._producer import Producer
 from quorate._store import Store
 from quorate._verifier import Verifier
 
@@ -66,11 +69,14 @@ __all__ = [
     "KeyState",
     "Log",
     "LogRange",
+    "LogSelection",
+    "NewEntry",
     "NoNodeError",
     "Node",
     "Outcome",
     "OutcomeUnknownError",
     "Position",
+    "Producer",
     "ProtocolError",
     "QuorateError",
     "Row",

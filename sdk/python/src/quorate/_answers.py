@@ -1,9 +1,12 @@
 """Reads the JSON of a node, which may have any shape."""
 
+import base64
 import re
 from typing import Any
 
 from quorate._errors import ChainChangedError, ProtocolError
+
+BASE64 = "base64:"
 
 
 def find(json: object, *path: str) -> Any:
@@ -24,9 +27,10 @@ def required[T](json: object, name: str, kind: type[T]) -> T:
     return value
 
 
-def required_hex(json: object, name: str, length: int | None = None) -> bytes:
+def required_bytes(json: object, name: str, length: int | None = None) -> bytes:
+    text = required(json, name, str)
     try:
-        value = bytes.fromhex(required(json, name, str))
+        value = base64.b64decode(text[len(BASE64) :], validate=True) if text.startswith(BASE64) else bytes.fromhex(text)
     except ValueError:
         raise malformed(name) from None
     if length not in (None, len(value)):

@@ -2,6 +2,7 @@
 
 import os
 import re
+from typing import Any
 
 MAX_INDEX = 2**63 - 1
 LOG_NAME = re.compile(r"(@|[A-Za-z0-9._-]{1,64}/)[A-Za-z0-9._-]{1,64}")
@@ -13,6 +14,12 @@ def of_type[T](what: str, value: T, *kinds: type) -> T:
     if not isinstance(value, kinds) or (isinstance(value, bool) and bool not in kinds):
         raise TypeError(f"{what} must be {' or '.join(kind.__name__ for kind in kinds)}, not {type(value).__name__}")
     return value
+
+
+def pair(what: str, value: object, parts: str) -> tuple[Any, Any]:
+    if not isinstance(value, tuple | list) or len(value) != 2:
+        raise TypeError(f"{what} must be a pair of {parts}")
+    return value[0], value[1]
 
 
 def path[T](what: str, value: T) -> T:
@@ -33,6 +40,12 @@ def member(name: str) -> str:
     return name
 
 
+def producer(name: str) -> str:
+    if not re.fullmatch(r"[A-Za-z0-9._-]{1,256}", of_type("a producer's name", name, str)):
+        raise ValueError(f"{name!r} is not a producer's name, which has 1 to 256 of A-Za-z0-9._-")
+    return name
+
+
 def key(name: str) -> str:
     if not _KEY.fullmatch(of_type("key", name, str)) or len(name.encode()) > 256:
         raise ValueError(f"{name!r} is not a full key: write MEMBER/NAME in up to 256 bytes without control characters")
@@ -40,9 +53,21 @@ def key(name: str) -> str:
 
 
 def entry_id(text: str) -> str:
-    if not 1 <= len(of_type("id", text, str).encode()) <= 64:
-        raise ValueError("id must have 1 to 64 bytes of UTF-8")
+    if not 1 <= len(of_type("id", text, str).encode()) <= 256:
+        raise ValueError("id must have 1 to 256 bytes of UTF-8")
     return text
+
+
+def entry_key(value: bytes | str) -> bytes:
+    if not (encoded := content("entry_key", value, 1024)):
+        raise ValueError("entry_key must not be empty: pass None for an entry without a key")
+    return encoded
+
+
+def indexes(first: int | None, last: int | None) -> None:
+    lowest = 1 if first is None else integer("first", first, 1)
+    if last is not None:
+        integer("last", last, lowest)
 
 
 def hash_hex(what: str, text: str) -> str:

@@ -33,7 +33,11 @@ class KeyState:
 
 @dataclass(frozen=True)
 class Entry:
-    """An entry of a log. `key` is the address of the key that appended it, and `position` resumes after it."""
+    """An entry of a log. `key` is the address of the key that appended it, and `position` resumes after it.
+
+    `entry_key` is what `Log.read_by_key` selects it by, and `headers` are pairs of a name and a value. If a producer
+    has appended it, `sequence` is its number. The entry of a temporary producer has the id `PRODUCER-SEQUENCE`.
+    """
 
     index: int
     data: bytes
@@ -43,14 +47,17 @@ class Entry:
     height: int
     time_millis: int
     position: Position
+    entry_key: bytes | None = None
+    headers: tuple[tuple[str, bytes], ...] = ()
+    producer: str | None = None
+    sequence: int | None = None
 
 
 @dataclass(frozen=True)
-class LogRange:
-    """Consecutive entries of a log, which has the indexes from `oldest` to `newest` after `block`.
+class LogSelection:
+    """Some entries of a log in their order. The log has the indexes from `oldest` to `newest` after `block`.
 
-    `start` is the position before the first entry, and `position` resumes after the last. Without entries, both are
-    the end of the log. `receipt` proves all this, as the content of a receipt file.
+    `receipt` proves this, as the content of a receipt file. It proves nothing about the other entries.
     """
 
     block: Block
@@ -58,16 +65,27 @@ class LogRange:
     entries: tuple[Entry, ...]
     oldest: int
     newest: int
+    receipt: bytes = field(default=b"", repr=False, compare=False, kw_only=True)
+
+
+@dataclass(frozen=True)
+class LogRange(LogSelection):
+    """A selection whose entries are consecutive.
+
+    `start` is the position before the first entry, and `position` resumes after the last. Without entries, both are
+    the end of the log.
+    """
+
     start: Position
     position: Position
-    receipt: bytes = field(default=b"", repr=False, compare=False)
 
 
 @dataclass(frozen=True)
 class Export:
-    """A file has the entries from `first` to `last`, which include all that the log had after `block`.
+    """A file has the entries from `first` to `last`. Unless only a part was demanded, they include all that the log had
+    after `block`, and earlier ones had been deleted.
 
-    Earlier ones had been deleted. If there are none, `last` is below `first`. `position` resumes after the last.
+    If there are none, `last` is below `first`. `position` resumes after the last.
     """
 
     block: Block
@@ -126,10 +144,10 @@ class Row:
 
 @dataclass(frozen=True)
 class Rows:
-    """Rows of the state after `block` that are neither a key of the store nor a range of a log."""
+    """Rows of the state after `block` that are neither a key of the store nor a selection of a log."""
 
     block: Block
     rows: tuple[Row, ...]
 
 
-Claim = KeyState | LogRange | Transaction | Unexecuted | Rows
+Claim = KeyState | LogRange | LogSelection | Transaction | Unexecuted | Rows

@@ -14,6 +14,8 @@ from quorate._failover import Nodes
 from quorate._genesis import Genesis
 from quorate._hosts import require_safe_for_token
 from quorate._log import Log
+from quorate._numbering import TemporaryProducers
+from quorate._process import PerProcess
 from quorate._prover import Prover
 from quorate._retries import SAFE_METHODS, SIGNED_METHODS
 from quorate._store import Store
@@ -85,12 +87,13 @@ class Client:
         tls = _tls(ca_file, listed)
         self._nodes = Nodes([Endpoint(node, verifier.genesis.chain_id, tls) for node in listed], timeout)
         self._prover = Prover(self._nodes, verifier, trusted_block and trimmed(trusted_block), max_age)
+        self._producers = PerProcess(TemporaryProducers)
         self.store = Store(self._prover)
         """The key-value store."""
 
     def log(self, name: str) -> Log:
         """Returns the log with the full name `MEMBER/NAME` or `@NAME`, and sends nothing."""
-        return Log(self._prover, name)
+        return Log(self._prover, self._producers, name)
 
     def call(self, method: str, params: Mapping[str, object] | None = None, *, timeout: float | None = None) -> Any:
         """Calls any method of rpc.md with parameters by name, and returns its result as JSON, **without proof**.
@@ -110,7 +113,7 @@ class Client:
         if _arguments.of_type("method", method, str) in SAFE_METHODS:
             return self._nodes.read(method, named, deadline)
         if method in SIGNED_METHODS:
-            return Write(method, named).send(self._nodes, deadline)
+            return Write(method, named, lean=False).send(self._nodes, deadline)
         return self._nodes.once(method, named, deadline)
 
     def close(self) -> None:

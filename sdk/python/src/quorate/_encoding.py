@@ -10,6 +10,7 @@ from google.protobuf.message import DecodeError, Message
 from quorate._proto import wire_pb2 as wire
 
 FINALIZE = 3
+TEMPORARY_PREFIX = "auto:"
 _HEADER = struct.Struct(">i32sqq32siqiii32s32s32s32s32s")
 
 
@@ -73,6 +74,11 @@ def signers(certificate: wire.Certificate) -> list[int]:
 
 def transaction_id(body: bytes) -> bytes:
     return sha256(b"quorate.transaction.id.v1", body)
+
+
+def numbered_id(producer: str, sequence: int) -> str:
+    """log.md, Temporary producers."""
+    return f"{producer}-{sequence}"
 
 
 def running_hash(entry: bytes) -> bytes:

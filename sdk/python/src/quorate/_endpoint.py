@@ -1,5 +1,6 @@
 """JSON-RPC over HTTP with one node."""
 
+import base64
 import json
 import os
 import queue
@@ -8,14 +9,14 @@ import secrets
 import ssl
 import threading
 import time
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import KW_ONLY, dataclass, field
 from typing import Any
 
 import httpx
 
 from quorate import _arguments
-from quorate._answers import find, optional, require_chain, required
+from quorate._answers import BASE64, find, optional, require_chain, required
 from quorate._connections import Connections
 from quorate._errors import AccessError, ProtocolError, QuorateError, RpcError, TermsChangedError, ValueMismatchError
 from quorate._form import MAX_RECEIPT_BYTES
@@ -27,6 +28,7 @@ from quorate._text import token_in, trimmed
 MAX_RESPONSE_BYTES = 2 * MAX_RECEIPT_BYTES + 65_536  # the longest receipt, in hex
 # Parsing takes up to 200 bytes for each value, however short its text is.
 _MAX_VALUES = 500_000
+INVALID_PARAMS = -32602
 _HEADERS = {"Content-Type": "application/json", "Accept-Encoding": "identity"}
 _TYPED_ERRORS = {"VALUE_MISMATCH": ValueMismatchError, "TERMS_CHANGED": TermsChangedError}
 _BEFORE_SENDING = (httpx.ConnectError, httpx.ConnectTimeout, httpx.ProxyError)
@@ -99,6 +101,7 @@ class Endpoint:
         self._node = node
         self._chain_id = chain_id
         self._member: str | None = None
+        self._reads_base64 = True
         self._waiting: PerProcess[set[queue.SimpleQueue[_Outcome]]] = PerProcess(set)
         proxy = proxy_for(httpx.URL(node.url))
         self._connections = PerProcess(lambda: Connections(tls, proxy))
@@ -110,10 +113,24 @@ class Endpoint:
         self._member = self._member or optional(self.call("system.identity", {}, end), "member", str)
         return self._member
 
-    def call(self, method: str, params: Mapping[str, object], end: float, *, lean: bool = False) -> Any:
+    def call(self, method: str, params: Mapping[str, object], end: float, *, lean: bool = True) -> Any:
+        """The parameters may contain bytes. Only a `lean` answer may have bytes in base64."""
+        if self._reads_base64:
+            try:
+                return self._call(method, params, end, lean, _shortest)
+            except RpcError as error:
+                # compatibility.md: a node of 0.7.0 reads only hexadecimal, and has done nothing.
+                if not (lean and error.code == INVALID_PARAMS and "hexadecimal digits, two per byte" in error.args[0]):
+                    raise
+                self._reads_base64 = False
+        return self._call(method, params, end, lean, bytes.hex)
+
+    def _call(
+        self, method: str, params: Mapping[str, object], end: float, lean: bool, as_text: Callable[[bytes], str]
+    ) -> Any:
         request_id = secrets.token_hex(8)
         envelope = {"jsonrpc": "2.0", "id": request_id, "method": method, "params": dict(params)}
-        request = json.dumps(envelope, allow_nan=False, separators=(",", ":"))
+        request = json.dumps(envelope, allow_nan=False, separators=(",", ":"), default=as_text)
         token = self._token()
         outcome = self._exchange(request.encode(), token, end, lean)
         if isinstance(outcome, Exception):
@@ -168,7 +185,8 @@ class Endpoint:
         # A connection that fails before the deadline shows that nothing was sent.
         timeout = httpx.Timeout(seconds, connect=0.9 * seconds)
         # rpc.md, Timeouts, Naming the chain and Lean answers
-        url = f"{self.url}?timeoutMillis={int(1000 * seconds)}&chainId={self._chain_id}{'&lean=true' if lean else ''}"
+        url = f"{self.url}?timeoutMillis={int(1000 * seconds)}&chainId={self._chain_id}"
+        url += "&lean=true&bytes=base64" if lean else ""
         body = bytearray()
         _request.end = end
         pool = self._connections.get().pool
@@ -214,6 +232,10 @@ class Endpoint:
         if status in (408, 429) or (status >= 500 and status != 501):
             return NoAnswerError(f"HTTP {status}", sent=True)
         return NotANodeError(f"HTTP {status} without a JSON-RPC response", status < 300, status)
+
+
+def _shortest(value: bytes) -> str:
+    return value.hex() if len(value) <= 32 else BASE64 + base64.b64encode(value).decode()
 
 
 def _bound_reads(event: str, details: Mapping[str, Any]) -> None:

@@ -69,15 +69,16 @@ class BehindPositionError(QuorateError):
 
 
 class TrimmedError(QuorateError):
-    """The entry was provably deleted. `oldest` is the index at which the log now begins."""
+    """The entry `index` was provably deleted. `oldest` is the index at which the log now begins."""
 
     def __init__(self, log: str, index: int, oldest: int) -> None:
         super().__init__(f"entry {index} of {log} was deleted: read from the oldest entry, whose index is {oldest}")
+        self.index = index
         self.oldest = oldest
 
 
 class IdConflictError(QuorateError):
-    """Nothing was appended, because the member has used the id for the entry `index`, which has other data."""
+    """Nothing was appended, because the member has used the id for the entry `index`, which has other content."""
 
     def __init__(self, entry_id: str, index: int) -> None:
         super().__init__(f"entry {index} has the id {entry_id!r} with other data: choose another id")
@@ -106,13 +107,25 @@ class NoNodeError(UnavailableError):
 class OutcomeUnknownError(QuorateError):
     """A write may have taken effect, or still may. `cause` is the failure, which can be a `VerificationError`.
 
-    After an append, pass `id` and `member` to `Log.append` again, which appends the entry at most once. After another
-    write both are None: read the state before you repeat it.
+    After `Log.append`, pass `id` and `member` to it again, which appends the entry at most once. If `cause` has the
+    reason `SEQUENCE_USED`, that cannot help: the entry may have been appended, and is deleted by now. After an append
+    of a `Producer`, open that again. After another write, read the state before you repeat it.
     """
 
-    def __init__(self, method: str, cause: Exception, entry_id: str | None = None, member: str | None = None) -> None:
-        remedy = "read the state before you repeat it" if entry_id is None else f"repeat it with the id {entry_id!r}"
-        remedy = "repeat it with the same entries" if method == "log.appendBatch" else remedy
+    def __init__(
+        self,
+        method: str,
+        cause: Exception,
+        entry_id: str | None = None,
+        member: str | None = None,
+        remedy: str | None = None,
+    ) -> None:
+        if isinstance(cause, RpcError) and cause.reason == "SEQUENCE_USED":
+            remedy = "do not append it under another id"
+        elif remedy is None:
+            remedy = (
+                "read the state before you repeat it" if entry_id is None else f"repeat it with the id {entry_id!r}"
+            )
         super().__init__(f"{method} may have taken effect, so {remedy}: {cause}")
         self.cause = cause
         self.id = entry_id
@@ -122,8 +135,9 @@ class OutcomeUnknownError(QuorateError):
 class IncompleteAppendError(QuorateError):
     """`Log.append_all` has stopped because of `cause`. `outcomes` says for each entry what has become of it.
 
-    To resume, pass the same entries again, or those without an index, together with `member`. After an
-    `IdConflictError`, first give that entry another id, or leave it out.
+    To resume, pass the same entries again, or those without an index, together with `member`. **Give each the id
+    of its outcome**, or one that had no id may be appended twice. After an `IdConflictError`, first give that entry
+    another id, or leave it out. If a `Producer` has stopped, open it again instead.
     """
 
     def __init__(self, outcomes: Sequence[Outcome], cause: QuorateError, member: str | None) -> None:
@@ -143,7 +157,7 @@ class ProtocolError(QuorateError):
 
 
 class ClosedError(QuorateError):
-    """The client was closed."""
+    """The client was closed, or a `Producer` must be opened again because one of its appends has failed."""
 
 
 class RpcError(QuorateError):

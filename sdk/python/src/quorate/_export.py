@@ -12,7 +12,12 @@ _DAMAGED = "it is cut off or damaged"
 
 
 def prove_export(
-    file: BinaryIO, log: str, verify: Callable[[bytes], Claim], each: Callable[[Entry], object] | None
+    file: BinaryIO,
+    log: str,
+    verify: Callable[[bytes], Claim],
+    each: Callable[[Entry], object] | None,
+    first: int | None,
+    last: int | None,
 ) -> Export:
     require(_read(file, len(FIRST_LINE)) == FIRST_LINE, "export", "it is not an exported log")
     ranges = (_as_range(verify(receipt)) for receipt in _receipts(file))
@@ -20,10 +25,12 @@ def prove_export(
     if page is None:
         raise VerificationError("export", _DAMAGED)
     require(page.log == log, "claim", f"it is about the log {page.log}, not {log}")
-    block, first, newest = page.block, page.oldest, page.newest
-    wanted, position = first, page.start
+    block, newest = page.block, page.newest
+    begin = page.entries[0].index if first and page.entries else page.oldest
+    require(first is None or begin <= first, "export", f"it begins after entry {first} of {log}")
+    wanted, position = begin, page.start
     while page is not None:
-        continues = page.entries[0].index == wanted if page.entries else wanted > newest
+        continues = page.entries[0].index == wanted if page.entries else wanted > min(newest, last or newest)
         require(page.log == log and continues, "export", f"entry {wanted} of {log} is missing")
         require(page.start.hash == position.hash, "export", f"the entries before {wanted} are of another history")
         for entry in page.entries:
@@ -31,13 +38,13 @@ def prove_export(
             if each:
                 each(entry)
         page = next(ranges, None)
-    require(wanted > newest, "export", f"it ends before entry {wanted} of {log}")
-    return Export(block, log, first, wanted - 1, position)
+    require(wanted > (last or newest), "export", f"it ends before entry {wanted} of {log}")
+    return Export(block, log, begin, wanted - 1, position)
 
 
 def _as_range(claim: Claim) -> LogRange:
     if not isinstance(claim, LogRange):
-        raise VerificationError("export", "one of its receipts is not about a log")
+        raise VerificationError("export", "one of its receipts is not a range of a log")
     return claim
 
 

@@ -101,13 +101,13 @@ class Nodes:
             pause = min(2 * pause, 0.5)
 
     def read(self, method: str, params: Mapping[str, object], deadline: float) -> Any:
-        return self.run(deadline, lambda node, end: node.call(method, params, end))
+        return self.run(deadline, lambda node, end: node.call(method, params, end, lean=False))
 
     def once(self, method: str, params: Mapping[str, object], deadline: float) -> Any:
         """For a method that may concern the node itself, so that no other can stand in."""
         self.pause(0)
         try:
-            return self._first.call(method, params, deadline)
+            return self._first.call(method, params, deadline, lean=False)
         except _NODE_FAILURES as failure:
             failure.node = self._first.url
             if may_have_run(failure):
@@ -119,7 +119,7 @@ class Nodes:
         """Lets the current node end a wait early. The answer is not used, and a failure only changes the node."""
         node, end = self._order[0], time.monotonic() + seconds + self.timeout / 2
         try:
-            node.call(method, {**params, "waitMillis": int(1000 * seconds)}, end, lean=True)
+            node.call(method, {**params, "waitMillis": int(1000 * seconds)}, end)
         except _NODE_FAILURES as failure:
             self._avoid(node, failure)
 

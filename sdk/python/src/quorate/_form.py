@@ -1,5 +1,6 @@
 """The check `form` (receipts.md, Encoding)."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from google.protobuf.message import Message
@@ -154,6 +155,7 @@ def _claim(receipt: wire.Receipt) -> None:
             _within("the size of a predecessor", max(map(len, receipt.entries.predecessors), default=0), 0, _MIB)
             for entry in receipt.entries.entries:
                 _entry(entry, max_parts=0)
+            _runs(receipt.entries.runs)
         case "execution":
             _execution(receipt.execution)
         case "unexecuted":
@@ -166,6 +168,15 @@ def _claim(receipt: wire.Receipt) -> None:
                 _state_proof(gap)
         case _:
             raise VerificationError("form", "it has no claim")
+
+
+def _runs(runs: Sequence[wire.Run]) -> None:
+    _within("the number of values in runs", sum(len(run.values) for run in runs), 0, 8192)
+    for run in runs:
+        require(run.values, "form", "a run has no value")
+        _within("the size of a value", max(map(len, run.values)), 0, _MIB)
+        _within("the number of siblings", len(run.siblings), 0, 63)
+        _hashes(*run.siblings)
 
 
 def _execution(claim: wire.ExecutionClaim) -> None:

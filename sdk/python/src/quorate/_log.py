@@ -8,14 +8,17 @@ from dataclasses import dataclass
 from quorate import _arguments
 from quorate._answers import find, malformed, optional, required
 from quorate._append import Appender
-from quorate._claims import Entry, LogRange
+from quorate._claims import Entry, LogRange, LogSelection
 from quorate._endpoint import Endpoint
+from quorate._entries import EntryContent, Headers, NewEntry, Pending, check_each, content_in, content_of
 from quorate._errors import ChainChangedError
+from quorate._numbering import Numbering, TemporaryProducers
 from quorate._outcomes import Appended, Outcome
 from quorate._position import Position
-from quorate._proto import log_v2_pb2
+from quorate._process import PerProcess
+from quorate._producer import Producer, open_producer
 from quorate._prover import Prover
-from quorate._reader import MAX_PAGE, Reader
+from quorate._reader import MAX_PAGE, MAX_SELECTION, Reader
 
 
 @dataclass(frozen=True)
@@ -38,9 +41,10 @@ class Terms:
 class Log:
     """A log, as `Client.log` gives it. Thread-safe. `Client` describes `timeout` and the errors of all calls."""
 
-    def __init__(self, prover: Prover, name: str) -> None:
+    def __init__(self, prover: Prover, producers: PerProcess[TemporaryProducers], name: str) -> None:
         self.name = _arguments.log_name(name)
         self._prover = prover
+        self._producers = producers
         self._nodes = prover.nodes
         self._reader = Reader(prover, name)
 
@@ -49,6 +53,8 @@ class Log:
         data: bytes | str,
         *,
         id: str | None = None,
+        entry_key: bytes | str | None = None,
+        headers: Headers = (),
         if_index: int | None = None,
         if_revision: int | None = None,
         if_exists: bool = False,
@@ -57,79 +63,99 @@ class Log:
     ) -> Appended:
         """Appends up to 60 KiB, with text as UTF-8, and returns when the entry is final and proven.
 
-        A member appends an `id` of up to 64 bytes at most once, and the default is a random one. After a lost answer,
-        the call is therefore repeated until its deadline, at the nodes of the same member. If the client has nodes of
-        several members, `member` restricts the call to those of one, which a repetition of your own needs.
+        `entry_key` has 1 to 1,024 bytes, by which `read_by_key` selects the entry. `headers` is a mapping, or up to 64
+        pairs in which a name may repeat. Both count towards the 60 KiB. They need version 3 of the module `log`, as
+        does an id of more than 64 bytes.
 
-        The entry is proven to have this data and id, and to be of the member. A conflict or an unmet index is also
-        proven to hold for the member. Without `member`, that is whichever one the first node to get the call names as
-        its own. If the entry is already deleted, the call and its result are proven instead, but not the member. It is
-        the node's word that it has sent `if_revision`, and so is every `RpcError`.
+        A member appends an `id` of up to 256 bytes at most once. Without one, the entry gets the id `PRODUCER-N` from a
+        temporary producer, or else a random one. After a lost answer, the call is therefore repeated until its
+        deadline, at the nodes of the same member. If the client has nodes of several members, `member` restricts the
+        call to those of one, which a repetition of your own needs.
+
+        The entry is proven to have this content and id, and to be of the member, and so is the other entry in a
+        conflict. Without `member`, that is whichever one the first node to get the call names as its own. If the entry
+        is already deleted, or the index is unmet, the call and its result are proven instead, but not the member. A
+        refusal is then also checked as by `find`. It is the node's word that it has sent `if_revision`, and so is
+        every `RpcError`.
 
         The first append creates an own log, and says so through the logger `quorate`. With `if_exists`, it fails
         instead, with an `RpcError` whose reason is `NO_SUCH_LOG`.
 
         Raises:
             IndexMismatchError: the entry would provably not have had the index `if_index`.
-            IdConflictError: the id was provably used with other data.
+            IdConflictError: the id was provably used with other content.
             TermsChangedError: the log's `terms` do not have the revision `if_revision`.
             OutcomeUnknownError: no answer has arrived, or it could not be proven.
         """
-        call = self._call(uuid.uuid4().hex if id is None else id, data, if_revision)
-        if if_index is not None:
-            call.if_index = _arguments.integer("if_index", if_index, 1)
-        return Appender(self._prover, self.name, member, if_exists).one(call, self._nodes.deadline(timeout))
+        entry_id, content = None if id is None else _arguments.entry_id(id), content_of(data, entry_key, headers)
+        index = 0 if if_index is None else _arguments.integer("if_index", if_index, 1)
+        deadline = self._nodes.deadline(timeout)
+
+        def send(numbering: Numbering | None) -> Appended:
+            appender = Appender(self._prover, self.name, numbering, member, if_revision, if_exists)
+            return appender.one(_named([(entry_id, content)], numbering)[0], deadline, index)
+
+        return send(None) if entry_id or index else self._producers.get().lend(self.name, member, send)
 
     def append_all(
         self,
-        entries: Iterable[tuple[str, bytes | str]],
+        entries: Iterable[bytes | str | NewEntry | tuple[str | None, bytes | str | NewEntry]],
         *,
         if_revision: int | None = None,
         if_exists: bool = False,
         member: str | None = None,
         timeout: float | None = None,
     ) -> list[Outcome]:
-        """Appends pairs of an id and data in their order, and returns an outcome for each.
+        """Appends entries in their order, and returns an outcome for each.
+
+        An entry is data or a `NewEntry`, or a pair of an id and one of these. If none has an id, a temporary producer
+        numbers them and keeps up to four batches under way, which is fastest. Otherwise those without get random ids.
 
         All entries are checked before any is sent. They then travel in batches, which grow from 256 to 4,096 entries
         while the node answers quickly. Each is repeated and proven like one `append`, within its own `timeout`. A
         larger batch that fails is repeated at the first size. Other writers may come between two transactions.
 
-        No entry gets into the log without all before it. The exception is a conflict with an append of the same member
-        that the node does not know yet: it does not stop the rest of its transaction. The order is checked only for
-        entries with the status `appended`. An earlier call may have appended a `repeated` one in any order, and so may
-        a lying node of the member: compare the indexes, which are proven, if that matters.
+        No entry gets into the log without all before it. Before version 3 of the module, the exception is a conflict
+        with an append of the same member that the node does not know yet: it does not stop the rest of its transaction.
+        The order of entries with ids is checked only for the status `appended`. An earlier call may have appended a
+        `repeated` one in any order, and so may a lying node of the member: compare the indexes if that matters.
 
         Raises:
             IncompleteAppendError: not all entries are known to be in the log. It has the outcomes, and the cause.
         """
-        calls: list[log_v2_pb2.Append] = []
         ids: set[str] = set()
-        for pair in _arguments.of_type("entries", entries, Iterable):
-            try:
-                if not isinstance(pair, tuple | list) or len(pair) != 2:
-                    raise TypeError("it must be a pair of an id and data")
-                calls.append(self._call(pair[0], pair[1], if_revision))
-            except (TypeError, ValueError) as error:
-                kind = TypeError if isinstance(error, TypeError) else ValueError
-                raise kind(f"nothing was appended, because of entries[{len(calls)}]: {error}") from None
-            if pair[0] in ids:
-                raise ValueError(f"nothing was appended, because two entries have the id {pair[0]!r}")
-            ids.add(pair[0])
-        return Appender(self._prover, self.name, member, if_exists).all(calls, timeout)
 
-    def _call(self, entry_id: str, data: bytes | str, if_revision: int | None) -> log_v2_pb2.Append:
-        return log_v2_pb2.Append(
-            log=self.name,
-            data=_arguments.content("data", data, 61_440),
-            id=_arguments.entry_id(entry_id),
-            if_revision=None if if_revision is None else _arguments.integer("if_revision", if_revision, 1),
-        )
+        def check(entry: object) -> tuple[str | None, EntryContent]:
+            if isinstance(entry, bytes | str | NewEntry):
+                return None, content_in(entry)
+            entry_id, data = _arguments.pair("unless it is bytes, str or a NewEntry, it", entry, "an id and data")
+            if entry_id is not None:
+                if _arguments.entry_id(entry_id) in ids:
+                    raise ValueError(f"two entries have the id {entry_id!r}")
+                ids.add(entry_id)
+            return entry_id, content_in(data)
+
+        def send(numbering: Numbering | None) -> list[Outcome]:
+            appender = Appender(self._prover, self.name, numbering, member, if_revision, if_exists)
+            return appender.all(_named(checked, numbering), timeout)
+
+        checked = check_each(entries, check)
+        return send(None) if ids or not checked else self._producers.get().lend(self.name, member, send)
+
+    def open_producer(self, name: str, *, member: str | None = None, timeout: float | None = None) -> Producer:
+        """Creates a named producer of the member, or takes it over, so that the appends of any earlier process fail.
+
+        The name has 1 to 256 of `A-Za-z0-9._-`. The opening and its `last_sequence` are proven by their transaction,
+        but not which member has signed that. `member` is as in `append`. It needs version 3 of the module `log`.
+        """
+        member = None if member is None else _arguments.member(member)
+        return open_producer(self._prover, self.name, _arguments.producer(name), member, self._nodes.deadline(timeout))
 
     def find(self, id: str, *, member: str, timeout: float | None = None) -> LogRange | None:
         """Returns the range with just the entry that `member` has appended with this id. Its `receipt` proves that.
 
-        None means that there is provably no such entry.
+        None means that there is no such entry. That is proven for the entries from before version 3 of the module
+        `log`, and is the node's word for later ones. So is the id of a later one that was deleted.
 
         Raises:
             TrimmedError: the entry was deleted, and its id is still known.
@@ -165,6 +191,23 @@ class Log:
         if page.entries or time.monotonic() >= until:
             return page
         return self._reader.wait(page.position, limit, until, timeout)
+
+    def read_by_key(
+        self, entry_key: bytes | str, *, first: int | None = None, limit: int = 1000, timeout: float | None = None
+    ) -> LogSelection:
+        """Returns up to `limit` entries with this key, or fewer if they are large, from `first` or the oldest on.
+
+        Each entry is proven, but **nothing proves that none is left out**. `limit` is at most 1,000. To continue, pass
+        the index after the last entry as `first`, until the result has no entries.
+
+        Raises:
+            TrimmedError: the entry with the index `first` was deleted.
+        """
+        key, limit = _arguments.entry_key(entry_key), _arguments.integer("limit", limit, 1, MAX_SELECTION)
+        _arguments.indexes(first, None)
+        return self._nodes.run(
+            self._nodes.deadline(timeout), lambda node, end: self._reader.with_key(node, end, key, first, limit)
+        )
 
     def follow(self, *, after: Position | str | None = None, last: int | None = None) -> Iterator[Entry]:
         """Yields every proven entry once and in order, until the client is closed. Use the iterator in one thread.
@@ -217,3 +260,10 @@ class Log:
                 f"to continue if the history is the same, resume after {Position(position.index, position.hash)}"
             )
         return position
+
+
+def _named(entries: list[tuple[str | None, EntryContent]], numbering: Numbering | None) -> list[Pending]:
+    """Gives each entry the producer's next number or, without a producer, keeps its id or chooses a random one."""
+    if numbering:
+        return [numbering.number(content, at) for at, (_, content) in enumerate(entries, numbering.last + 1)]
+    return [Pending(entry_id or uuid.uuid4().hex, content) for entry_id, content in entries]

@@ -8,7 +8,7 @@ Status = Literal["appended", "repeated", "conflict", "unknown", "not appended"]
 
 @dataclass(frozen=True)
 class Appended:
-    """The index and the id of an entry that this call has appended, or an earlier one with the same id and data.
+    """The index and the id of an entry that this call has appended, or an earlier one with the same id and content.
 
     `created` is the node's word that this call has created the log.
     """
@@ -25,7 +25,7 @@ class Outcome:
     The `status` is one of these:
 
     - `appended`, or `repeated` if the node says that an earlier call or attempt had appended it;
-    - `conflict`: the member has used the id for other data;
+    - `conflict`: the member has used the id for other content;
     - `unknown`: it may be in the log, or may still be appended;
     - `not appended`: this call has not appended it, and will not.
     """

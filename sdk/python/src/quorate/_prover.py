@@ -2,11 +2,11 @@
 
 import threading
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 
 from google.protobuf.message import Message
 
-from quorate._answers import other_chain, required, required_hex
+from quorate._answers import other_chain, required, required_bytes
 from quorate._claims import Claim, Transaction
 from quorate._encoding import decode
 from quorate._endpoint import Endpoint
@@ -51,39 +51,68 @@ class Prover:
             self.height = max(self.height, block.height)
         return claim
 
-    def prove_calls[M: Message](
-        self, answer: object, module: str, calls: Sequence[Message], kind: type[M], after: int, deadline: float
-    ) -> tuple[Transaction, list[M]]:
-        """Proves that the transaction of a write's answer made these calls in a block above `after`, with results."""
-        transaction_id = required_hex(answer, "txId", 32).hex()
+    def prove_calls[C: Message, R: Message, S, T](
+        self,
+        answer: object,
+        module: str,
+        kinds: tuple[type[C], type[R]],
+        wanted: Sequence[S],
+        steps: Callable[[C, R], Iterable[tuple[S, T]]],
+        after: int,
+        deadline: float,
+    ) -> tuple[Transaction, list[T]]:
+        """Proves that the transaction of a write's answer took the wanted steps in a block above `after`.
+
+        `kinds` are the module's call and result, and `steps` divides such a pair into steps with their outcomes.
+        """
+        transaction_id = required_bytes(answer, "txId", 32).hex()
         params = {"tx": transaction_id, "content": True, "minHeight": required(answer, "height", int)}
-        wanted = [Operation(module=module, call=call.SerializeToString()).SerializeToString() for call in calls]
 
         def verify(receipt: bytes) -> Transaction:
             return self.verifier.verify_transaction(receipt, transaction_id, content=True)
 
-        def attempt(node: Endpoint, end: float) -> tuple[Transaction, list[M]]:
+        def attempt(node: Endpoint, end: float) -> tuple[Transaction, list[T]]:
             transaction = self.prove(node, end, params, verify, after + 1)
-            operations = transaction.content.operations if transaction.content else ()
-            results: list[M] = []
-            # consistency.md, Shared transactions: it may also have the calls of others. A failed one has no results.
-            for made, encoded in zip(operations, transaction.results, strict=False):
-                outer = decode(OperationResult, encoded) if made == wanted[len(results)] else None
-                if outer is not None and (result := decode(kind, outer.result)) is not None:
-                    results.append(result)
-                if len(results) == len(wanted):
-                    return transaction, results
+            outcomes: list[T] = []
+            # consistency.md, Shared transactions: it may also have the calls of others.
+            for call, result in _calls(transaction, module, *kinds):
+                for step, outcome in steps(call, result):
+                    if step == wanted[len(outcomes)]:
+                        outcomes.append(outcome)
+                    if len(outcomes) == len(wanted):
+                        return transaction, outcomes
             raise VerificationError("claim", "the transaction has failed, or has not made this call")
 
         return self.nodes.run(deadline, attempt)
 
+    def prove_call[R: Message](
+        self, answer: object, module: str, call: Message, kind: type[R], after: int, deadline: float
+    ) -> tuple[Transaction, R]:
+        """Like `prove_calls`, for exactly this call."""
+        kinds = (type(call), kind)
+        transaction, results = self.prove_calls(answer, module, kinds, [call], lambda c, r: [(c, r)], after, deadline)
+        return transaction, results[0]
+
     def _fetch[C: Claim](
         self, node: Endpoint, end: float, params: Mapping[str, object], verify: Callable[[bytes], C]
     ) -> C:
-        receipt = required_hex(node.call("chain.receipt", {**params, **self._origin}, end), "receipt")
+        receipt = required_bytes(node.call("chain.receipt", {**params, **self._origin}, end), "receipt")
         try:
             return verify(receipt)
         except OtherChainError as refusal:
             raise other_chain(refusal.chain_id, self.verifier.genesis.chain_id) from refusal
         except UnsupportedReceiptError:
             raise VerificationError("claim", "it is about a decision, or is no receipt") from None
+
+
+def _calls[C: Message, R: Message](
+    transaction: Transaction, module: str, call_kind: type[C], result_kind: type[R]
+) -> Iterator[tuple[C, R]]:
+    """The canonical calls of one module, with their results. A failed transaction has none."""
+    operations = transaction.content.operations if transaction.content else ()
+    for made, encoded in zip(operations, transaction.results, strict=False):
+        operation, outer = decode(Operation, made), decode(OperationResult, encoded)
+        if operation is not None and outer is not None and operation == Operation(module=module, call=operation.call):
+            call, result = decode(call_kind, operation.call), decode(result_kind, outer.result)
+            if call is not None and result is not None:
+                yield call, result

@@ -4,13 +4,15 @@ httpx tries the addresses one after the other, and lets a silent one take the wh
 """
 
 import socket
-import threading
 import time
 from collections.abc import Callable
 from concurrent.futures import FIRST_COMPLETED, Future, wait
+from functools import partial
 from typing import Any
 
 import httpx
+
+from quorate._background import in_background
 
 _HEAD_START_SECONDS = 0.25
 
@@ -50,26 +52,12 @@ def _race(addresses: list[str], connect: Callable[[str], Any]) -> Any:
                     loser.add_done_callback(_close)
             return winner.result()
         if len(attempts) < len(addresses):
-            attempts.append(_begin(connect, addresses[len(attempts)]))
+            attempts.append(in_background(partial(connect, addresses[len(attempts)])))
             wait([*pending, attempts[-1]], _HEAD_START_SECONDS, FIRST_COMPLETED)
         elif pending:
             wait(pending, None, FIRST_COMPLETED)
         else:
             return attempts[0].result()
-
-
-def _begin(connect: Callable[[str], Any], address: str) -> Future[Any]:
-    """An executor's thread would delay the exit of the program until a silent address has timed out."""
-    attempt: Future[Any] = Future()
-
-    def run() -> None:
-        try:
-            attempt.set_result(connect(address))
-        except Exception as failure:
-            attempt.set_exception(failure)
-
-    threading.Thread(target=run, daemon=True).start()
-    return attempt
 
 
 def _has_connected(attempt: Future[Any]) -> bool:

@@ -2,10 +2,11 @@
 
 import time
 from collections.abc import Iterator
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from functools import partial
 
-from quorate._claims import Entry, LogRange, Rows
+from quorate._answers import optional
+from quorate._claims import Entry, LogRange, LogSelection, Rows
 from quorate._encoding import decode
 from quorate._endpoint import Endpoint
 from quorate._errors import (
@@ -25,6 +26,8 @@ from quorate._proto import log_pb2
 from quorate._prover import Prover
 
 MAX_PAGE = 8192
+MAX_SELECTION = 1000
+_MAX_ID_IN_TABLE = 64
 _BEYOND_THE_END = 2**62
 
 # A node can withhold the end of a wait, so the end of the log is proven again after this long.
@@ -93,34 +96,37 @@ class Reader:
 
     def prove(self, node: Endpoint, end: float, first: int, limit: int, min_height: int = 0) -> LogRange:
         """The entries from `first` on. Raises `TrimmedError` only on proof, since a reader may then skip entries."""
-        try:
+        with self._proving_deletion(node, end, first, min_height):
             return self._range(node, end, first, limit, min_height)
-        except RpcError as error:
-            if error.reason != "TRIMMED":
-                raise
-        oldest = self._range(node, end, _BEYOND_THE_END, 1, min_height).oldest
-        require(oldest > first, "claim", f"the node says that entry {first} was deleted, but proves that it is kept")
-        raise TrimmedError(self._log, first, oldest)
+
+    def with_key(self, node: Endpoint, end: float, key: bytes, first: int | None, limit: int) -> LogSelection:
+        def verify(receipt: bytes) -> LogSelection:
+            return _at_most(limit, self._prover.verifier.verify_selection(receipt, self._log, key, first))
+
+        params = {"log": self._log, "entryKeyHex": key, "limit": limit}
+        with self._proving_deletion(node, end, first or 1, 0):
+            return self._prover.prove(node, end, {**params, "fromIndex": first} if first else params, verify)
 
     def find(self, node: Endpoint, end: float, member: str, entry_id: str) -> LogRange | None:
-        index = self.index_of(node, end, member, entry_id)
-        if index is None:
-            # The answer is not used, but the node refuses a misspelt log or member.
-            node.call("log.find", {"log": self._log, "id": entry_id, "member": member}, end)
-            return None
-        return self.prove(node, end, index, 1)
+        if index := self._index_in_table(node, end, member, entry_id):
+            return self.prove(node, end, index, 1)
+        return self._find_in_tree(node, end, member, entry_id)
 
     def index_of(self, node: Endpoint, end: float, member: str, entry_id: str) -> int | None:
-        """The index for which a member has used an id, or None if it provably has not."""
-        key = f"{self._log}/{member}/{entry_id}"
+        """The index for which a member has used an id, even if that entry is deleted."""
+        if index := self._index_in_table(node, end, member, entry_id):
+            return index
+        try:
+            found = self._find_in_tree(node, end, member, entry_id)
+        except TrimmedError as trimmed:
+            return trimmed.index
+        return found.position.index if found else None
 
-        def verify(receipt: bytes) -> Rows:
-            claim = self._prover.verifier.verify(receipt)
-            if not isinstance(claim, Rows) or [(row.kind, row.name) for row in claim.rows] != [("log/ids", key)]:
-                raise VerificationError("claim", f"it is not about the id {entry_id!r}")
-            return claim
-
-        value = self._prover.prove(node, end, {"table": "log/ids", "key": key}, verify).rows[0].value
+    def _index_in_table(self, node: Endpoint, end: float, member: str, entry_id: str) -> int | None:
+        """The index for which a member has used an id before version 3, or None if it provably has not."""
+        if len(entry_id.encode()) > _MAX_ID_IN_TABLE:
+            return None
+        value = self._row(node, end, "log/ids", f"{self._log}/{member}/{entry_id}")
         if value is None:
             return None
         position = decode(log_pb2.Position, value)
@@ -128,14 +134,51 @@ class Reader:
             raise VerificationError("claim", f"it has no index for the id {entry_id!r}")
         return position.index
 
+    def _find_in_tree(self, node: Endpoint, end: float, member: str, entry_id: str) -> LogRange | None:
+        """Only its entry proves an id in the tree. The node also refuses a misspelt log or member here."""
+        params = {"log": self._log, "id": entry_id, "member": member, "minHeight": self._prover.height}
+        if not (index := optional(node.call("log.find", params, end), "index", int)):
+            return None
+        try:
+            found = self.prove(node, end, index, 1)
+        except TrimmedError:
+            log = decode(log_pb2.Log, self._row(node, end, "log/logs", self._log) or b"")
+            if log is not None and 1 <= log.tree.first <= index:
+                raise
+            return None  # the table has proven that no entry before the tree has the id
+        has_id = [(entry.member, entry.id) for entry in found.entries] == [(member, entry_id)]
+        require(has_id, "claim", f"entry {index} of {self._log} does not have the id {entry_id!r}")
+        return found
+
+    def _row(self, node: Endpoint, end: float, table: str, key: str) -> bytes | None:
+        def verify(receipt: bytes) -> Rows:
+            claim = self._prover.verifier.verify(receipt)
+            if not isinstance(claim, Rows) or [(row.kind, row.name) for row in claim.rows] != [(table, key)]:
+                raise VerificationError("claim", f"it is not about {key!r} in {table}")
+            return claim
+
+        return self._prover.prove(node, end, {"table": table, "key": key}, verify).rows[0].value
+
+    @contextmanager
+    def _proving_deletion(self, node: Endpoint, end: float, first: int, min_height: int) -> Iterator[None]:
+        try:
+            yield
+        except RpcError as error:
+            if error.reason != "TRIMMED":
+                raise
+            oldest = self._range(node, end, _BEYOND_THE_END, 1, min_height).oldest
+            require(
+                oldest > first, "claim", f"the node says that entry {first} was deleted, but proves that it is kept"
+            )
+            raise TrimmedError(self._log, first, oldest) from None
+
     def _range(self, node: Endpoint, end: float, first: int | None, limit: int, min_height: int = 0) -> LogRange:
         """Without `first`, the range begins with the oldest entry of its block."""
 
         def verify(receipt: bytes) -> LogRange:
             proven = self._prover.verifier.verify_range(receipt, self._log, first)
             require(first or proven.start.index == proven.oldest - 1, "claim", "it lacks the oldest entry")
-            require(len(proven.entries) <= limit, "claim", f"it has more than the {limit} entries that were asked for")
-            return proven
+            return _at_most(limit, proven)
 
         params = {"log": self._log, "limit": limit, "minHeight": min_height}
         return self._prover.prove(node, end, {**params, "fromIndex": first} if first else params, verify)
@@ -166,3 +209,8 @@ class Reader:
                 f"{after.hash}: the position is of another log or history, so compare what you have processed"
             )
         return page
+
+
+def _at_most[S: LogSelection](limit: int, proven: S) -> S:
+    require(len(proven.entries) <= limit, "claim", f"it has more than the {limit} entries that were asked for")
+    return proven

@@ -1,12 +1,12 @@
 """What a failure says about a retry (rpc.md, Retries; errors.md)."""
 
-from quorate._endpoint import NoAnswerError, TooLargeError
+from quorate._endpoint import INVALID_PARAMS, NoAnswerError, TooLargeError
 from quorate._errors import AccessError, ChainChangedError, QuorateError, RpcError
 
 _LOG_READS = {"log.agreement", "log.find", "log.get", "log.list", "log.read"}
 SAFE_METHODS = frozenset({"chain.head", "chain.receipt", "kv.list", "kv.watch", *_LOG_READS})
 SIGNED_METHODS = frozenset(
-    {"kv.delete", "kv.put", "log.append", "log.appendBatch", "log.attest", "log.share", "log.trim"}
+    {"kv.delete", "kv.put", "log.append", "log.appendBatch", "log.attest", "log.openProducer", "log.share", "log.trim"}
 )
 
 _TRANSACTION_REFUSED = -32001
@@ -47,11 +47,18 @@ def is_about_the_write(failure: QuorateError) -> bool:
     return isinstance(failure, RpcError) and not is_busy(failure) and failure.code != _NO_INSTANCE_KEY
 
 
+def refuses_producers(failure: QuorateError | None) -> bool:
+    """Whether the node or the chain is too old, or another process has repeated a producer's entry by its id."""
+    return isinstance(failure, RpcError) and (
+        failure.code == INVALID_PARAMS or failure.reason in ("OLD_LOG_MODULE", "PRODUCER_FENCED")
+    )
+
+
 def may_have_run(failure: QuorateError) -> bool:
     if isinstance(failure, NoAnswerError):
         return failure.sent
     if isinstance(failure, RpcError):
         if failure.code == _OVERLOADED or failure.data.get("lagging") is True:
             return "txId" in failure.data or "txIds" in failure.data
-        return failure.code in _TEMPORARY
+        return failure.code in _TEMPORARY or failure.reason == "SEQUENCE_USED"
     return not isinstance(failure, AccessError | ChainChangedError | TooLargeError)

@@ -7,7 +7,7 @@ from google.protobuf import descriptor_pool, empty_pb2, json_format, message_fac
 from google.protobuf.message import Message
 from google.protobuf.unknown_fields import UnknownFieldSet
 
-from quorate._proto import approvals_pb2, chain_pb2, kv_pb2, log_pb2, log_v2_pb2, quorum_pb2
+from quorate._proto import approvals_pb2, chain_pb2, kv_pb2, log_pb2, log_v2_pb2, log_v3_pb2, quorum_pb2
 
 # These values are part of chain ids, so they never change.
 _DEFAULTS: dict[tuple[str, int], Message] = {
@@ -16,6 +16,7 @@ _DEFAULTS: dict[tuple[str, int], Message] = {
     ("approvals", 1): approvals_pb2.Settings(max_bytes=2**30, max_waiting=32, retention_seconds=2_592_000),
     ("log", 1): log_pb2.Settings(max_bytes=2**30, max_logs=10_000),
     ("log", 2): log_v2_pb2.Settings(max_bytes=2**30, max_logs=10_000),
+    ("log", 3): log_v3_pb2.Settings(max_bytes=2**38, max_logs=10_000, max_producers=1_000_000),
 }
 
 

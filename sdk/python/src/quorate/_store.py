@@ -45,26 +45,27 @@ class Store:
     ) -> Transaction:
         """Sets the value of a key. Raises `ValueMismatchError` if the one condition that you may give does not hold."""
         put = kv_pb2.Put(key=_arguments.key(key), value=_arguments.content("value", value, _MAX_VALUE_BYTES))
-        params: dict[str, object] = {"key": key, "valueHex": put.value.hex()}
+        params: dict[str, object] = {"key": key, "valueHex": put.value}
         if _arguments.of_type("if_absent", if_absent, bool) and if_value is not None:
             raise ValueError("give either if_absent or if_value, not both")
         if if_absent:
             params["ifAbsent"] = put.if_absent = True
         if if_value is not None:
             put.if_value = _arguments.content("if_value", if_value, _MAX_VALUE_BYTES)
-            params["ifValueHex"] = put.if_value.hex()
+            params["ifValueHex"] = put.if_value
         return self._write(Write("kv.put", params), kv_pb2.Call(put=put), timeout)
 
     def delete(self, key: str, *, if_value: bytes | str | None = None, timeout: float | None = None) -> Transaction:
         """Deletes a key. Raises `ValueMismatchError`, or `RpcError` with the reason `NO_SUCH_KEY` if it is absent."""
-        delete, params = kv_pb2.Delete(key=_arguments.key(key)), {"key": key}
+        delete = kv_pb2.Delete(key=_arguments.key(key))
+        params: dict[str, object] = {"key": key}
         if if_value is not None:
             delete.if_value = _arguments.content("if_value", if_value, _MAX_VALUE_BYTES)
-            params["ifValueHex"] = delete.if_value.hex()
+            params["ifValueHex"] = delete.if_value
         return self._write(Write("kv.delete", params), kv_pb2.Call(delete=delete), timeout)
 
     def _write(self, write: Write, call: kv_pb2.Call, timeout: float | None) -> Transaction:
         deadline, height = self._prover.nodes.deadline(timeout), self._prover.height
         answer = write.send(self._prover.nodes, deadline)
         with write.proving():
-            return self._prover.prove_calls(answer, "kv", [call], kv_pb2.Result, height, deadline)[0]
+            return self._prover.prove_call(answer, "kv", call, kv_pb2.Result, height, deadline)[0]

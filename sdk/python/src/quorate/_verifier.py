@@ -7,14 +7,15 @@ from dataclasses import replace
 from typing import BinaryIO
 
 from quorate import _arguments
-from quorate._claims import Claim, Entry, Export, KeyState, LogRange, Transaction, Unexecuted
+from quorate._claims import Claim, Entry, Export, KeyState, LogRange, LogSelection, Transaction, Unexecuted
 from quorate._encoding import sha256
 from quorate._errors import UnsupportedReceiptError, VerificationError, require
 from quorate._export import FIRST_LINE, prove_export
 from quorate._finality import Finality
 from quorate._form import read_receipt
 from quorate._genesis import Genesis
-from quorate._state import DECISION_TABLES, prove_entries, prove_entry
+from quorate._selection import prove_entries
+from quorate._state import DECISION_TABLES, prove_entry
 from quorate._text import trimmed
 from quorate._transactions import prove_execution, prove_unexecuted
 
@@ -60,18 +61,29 @@ class Verifier:
         seal = decoded.seal
         decoded.ClearField("seal")
         require(seal == sha256(b"quorate.receipt.v1", decoded.SerializeToString()), "seal", "it is damaged")
-        return replace(claim, receipt=receipt) if isinstance(claim, LogRange) else claim
+        return replace(claim, receipt=receipt) if isinstance(claim, LogSelection) else claim
 
-    def verify_export(self, file: BinaryIO, log: str, each: Callable[[Entry], object] | None = None) -> Export:
+    def verify_export(
+        self,
+        file: BinaryIO,
+        log: str,
+        each: Callable[[Entry], object] | None = None,
+        *,
+        first: int | None = None,
+        last: int | None = None,
+    ) -> Export:
         """Demands a file of `quorate log export` with the whole of this log. It holds one receipt at a time in memory.
 
         `each` gets every entry as soon as that is proven. Only the return of this call says that none is missing.
+
+        To accept the export of a part, name the `first` or the `last` index that you need. The file may have more.
         """
         if not hasattr(file, "read") or isinstance(file, io.TextIOBase):
             raise TypeError(f'the file must be open, as by open(path, "rb"), and not be a {type(file).__name__}')
         if each is not None and not callable(each):
             raise TypeError(f"each must be a function, not {type(each).__name__}")
-        return prove_export(file, _arguments.log_name(log), self.verify, each)
+        _arguments.indexes(first, last)
+        return prove_export(file, _arguments.log_name(log), self.verify, each, first, last)
 
     def verify_key(self, receipt: bytes, key: str) -> KeyState:
         """Demands the value or the absence of this key of the store, which has the form `MEMBER/NAME`."""
@@ -86,9 +98,7 @@ class Verifier:
         Without `last`, a range without entries is accepted if it proves that the log ends before `first`.
         """
         _arguments.log_name(log)
-        lowest = 1 if first is None else _arguments.integer("first", first, 1)
-        if last is not None:
-            _arguments.integer("last", last, lowest)
+        _arguments.indexes(first, last)
         claim = self._verify_as(LogRange, receipt, "a range of a log")
         require(claim.log == log, "claim", f"it is about the log {claim.log}, not {log}")
         if first is not None:
@@ -96,6 +106,20 @@ class Verifier:
             require(begins, "claim", f"its entries do not begin with index {first}")
         if last is not None:
             require(claim.start.index < last <= claim.position.index, "claim", f"it lacks the entry {last}")
+        return claim
+
+    def verify_selection(
+        self, receipt: bytes, log: str, entry_key: bytes | str, first: int | None = None
+    ) -> LogSelection:
+        """Demands entries of this log that have this key, and no index below `first`. Others may be left out."""
+        _arguments.log_name(log)
+        _arguments.indexes(first, None)
+        key = _arguments.entry_key(entry_key)
+        claim = self._verify_as(LogSelection, receipt, "entries of a log")
+        require(claim.log == log, "claim", f"it is about the log {claim.log}, not {log}")
+        for entry in claim.entries:
+            require(entry.entry_key == key, "claim", f"entry {entry.index} does not have the key")
+            require(entry.index >= (first or 1), "claim", f"entry {entry.index} is before index {first}")
         return claim
 
     def verify_transaction(self, receipt: bytes, transaction_id: str, *, content: bool = False) -> Transaction:

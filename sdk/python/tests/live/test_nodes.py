@@ -1,31 +1,23 @@
-"""Tests with running development nodes of different members. QUORATE_RPC lists their URLs, with alice's first."""
+"""Tests with running development nodes of different members."""
 
-import os
 import re
 import shutil
 import subprocess
 import sys
-import uuid
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-import httpx
 import pytest
 
 import quorate
+from nodes import GENESIS, URLS, forward, fresh_name, needs_version_3
 from quorate._encoding import sha256
 from quorate._proto import log_pb2
 from quorate._proto import wire_pb2 as wire
 from servers import Answer, Json, Serve
 
-URLS = os.environ["QUORATE_RPC"].split(",")
-GENESIS = os.environ["QUORATE_GENESIS"]
 PACKAGE = Path(__file__).resolve().parents[2]
-
-
-def fresh_name() -> str:
-    return f"alice/python-{uuid.uuid4().hex}"
 
 
 @pytest.fixture(scope="module")
@@ -129,12 +121,12 @@ Change = Callable[[list[bytes]], list[bytes]]
 
 def proxy(change: Change) -> Answer:
     def answer(method: str, params: Json) -> Json:
-        with httpx.Client(trust_env=False, verify=False) as http:
-            response: Json = http.post(
-                URLS[0], json={"jsonrpc": "2.0", "id": 1, "method": method, "params": params}
-            ).json()
-        receipt = wire.Receipt.FromString(bytes.fromhex(response["result"]["receipt"]))
-        receipt.entries.predecessors[:] = change(list(receipt.entries.predecessors))
+        receipt = wire.Receipt.FromString(bytes.fromhex(forward(method, params)["result"]["receipt"]))
+        if receipt.entries.runs:
+            values = receipt.entries.runs[0].values
+            values[:] = [*change(values[:-1]), values[-1]]
+        else:
+            receipt.entries.predecessors[:] = change(list(receipt.entries.predecessors))
         receipt.ClearField("seal")
         receipt.seal = sha256(b"quorate.receipt.v1", receipt.SerializeToString())
         return {"result": {"receipt": receipt.SerializeToString().hex()}}
@@ -161,13 +153,16 @@ def test_a_proxy_that_changes_an_entry_is_caught(change: Change, check: str, abc
     assert len(liar.methods) == 2
 
 
-def test_the_example_of_the_readme_prints_what_it_shows(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+@pytest.mark.parametrize("example", [0, pytest.param(1, marks=needs_version_3)])
+def test_an_example_of_the_readme_prints_what_it_shows(
+    example: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    ((code, shown),) = re.findall(r"(?s)```python\n(.*?)```\n\n```text\n(.*?)```", (PACKAGE / "README.md").read_text())
+    code, shown = re.findall(r"(?s)```python\n(.*?)```\n\n```text\n(.*?)```", (PACKAGE / "README.md").read_text())[
+        example
+    ]
     shutil.copy(GENESIS, tmp_path / "genesis.json")
     monkeypatch.chdir(tmp_path)
-    exec(code.replace("http://127.0.0.1:9944", URLS[0]).replace("alice/orders", fresh_name()), {})
+    exec(re.sub("alice/[a-z]+", fresh_name(), code.replace("http://127.0.0.1:9944", URLS[0])), {})
     assert capsys.readouterr().out == shown
 
 
@@ -195,6 +190,15 @@ def test_many_entries_are_appended_in_order_and_found_by_id(alice: quorate.Clien
     found = log.find("id-7", member="alice")
     assert found and (found.entries[0].index, found.newest) == (8, 601)
     assert log.find("b", member="alice") is None
+
+
+def test_appends_without_ids_work_with_any_version(alice: quorate.Client) -> None:
+    log, data = alice.log(fresh_name()), [number.to_bytes(40) for number in range(301)]
+    results = [*log.append_all(data[:300]), log.append(data[300])]
+    assert [(entry.id, entry.data) for entry in log.read().entries] == [
+        (result.id, each) for result, each in zip(results, data, strict=True)
+    ]
+    assert log.append(data[7], id=results[7].id).index == 8
 
 
 def test_a_conflict_in_a_later_transaction_of_a_batch_is_proven(alice: quorate.Client) -> None:

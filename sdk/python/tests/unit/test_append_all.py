@@ -8,7 +8,7 @@ import pytest
 import quorate
 from fake_chain import FAILED, LOG, Chain, Clients, except_for
 from quorate._batches import MAX_TRANSACTIONS, batch_of
-from quorate._proto.log_v2_pb2 import Append
+from quorate._entries import Pending, content_of
 from servers import Answer, Json, Raw, Serve, error, http
 
 ENTRIES = [(f"id-{number}", f"data {number}") for number in range(7)]
@@ -51,7 +51,7 @@ def test_entries_keep_their_order_between_those_of_another_writer(chain: Chain, 
     [(0, 1, 256), (8000, 1, 6), (61_440, 1, 1), (0, MAX_TRANSACTIONS, 4096), (61_440, MAX_TRANSACTIONS, 8)],
 )
 def test_a_batch_is_bounded_in_entries_and_bytes(size: int, transactions: int, expected: int) -> None:
-    assert len(batch_of([Append(id="a", data=bytes(size))] * 5000, 0, transactions)) == expected
+    assert len(batch_of([Pending("a", content_of(bytes(size)))] * 5000, 0, transactions, False)) == expected
 
 
 def sizing(sizes: list[int], special: Callable[[int], Json | Raw | None]) -> Answer:
@@ -174,9 +174,7 @@ def test_entries_that_have_already_expired_are_proven_by_their_transaction(
     assert [outcome.index for outcome in log.append_all(ENTRIES)] == [1, 2, 3, 4, 5, 6, 7]
 
 
-@pytest.mark.parametrize(
-    "bad", [("id-0", "again"), ("", "x"), ("x", bytes(61_441)), (None, "x"), ("x", 1), "ab", ("x",)]
-)
+@pytest.mark.parametrize("bad", [("id-0", "again"), ("", "x"), ("x", bytes(61_441)), (1, "x"), ("x", 1), None, ("x",)])
 def test_one_bad_entry_keeps_all_from_being_sent(bad: Any, chain: Chain, serve: Serve, connect: Clients) -> None:
     node = serve(chain.node())
     with pytest.raises((TypeError, ValueError), match="nothing was appended"):

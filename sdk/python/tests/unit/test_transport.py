@@ -238,5 +238,5 @@ def test_a_certificate_for_another_host_is_refused(tmp_path: Path, serve: Serve,
 def test_a_node_learns_how_long_the_caller_waits(serve: Serve, connect: Clients) -> None:
     node = serve(Chain().node())
     connect(node).store.put("alice/colour", "blue", timeout=1000)
-    timeout, _ = node.paths[node.methods.index("kv.put")].split("&")
+    timeout, *_ = node.paths[node.methods.index("kv.put")].split("&")
     assert 500_000 < int(timeout.removeprefix("/?timeoutMillis=")) <= 1_000_000

@@ -149,8 +149,9 @@ def test_receipt(case: Case) -> None:
         claim = verify()
         assert str(claim.block) == case["block"]
         assert isinstance(claim, quorate.LogRange) == ("range" in case)
-        if isinstance(claim, quorate.LogRange):
-            assert f"{claim.log} {claim.oldest} {claim.newest}" == case["range"]
+        assert (type(claim) is quorate.LogSelection) == ("selection" in case)
+        if isinstance(claim, quorate.LogSelection):
+            assert f"{claim.log} {claim.oldest} {claim.newest}" == case.get("range", case.get("selection"))
             assert [f"{entry.index}:{entry.position.hash}" for entry in claim.entries] == case["entries"]
 
 
@@ -178,6 +179,19 @@ def test_a_range_must_be_of_the_log_and_reach_the_last_index() -> None:
         verifier.verify_range(receipt, claim.log, 1, claim.newest + 1)
     with refused():
         verifier.verify_key(receipt, "alice/colour")
+
+
+def test_a_selection_must_have_the_key_and_is_no_range() -> None:
+    verifier, receipt = named(next(case["name"] for case in cases("receipts") if "selection" in case))
+    claim = verifier.verify(receipt)
+    assert isinstance(claim, quorate.LogSelection)
+    key, first = claim.entries[0].entry_key, claim.entries[0].index
+    assert verifier.verify_selection(receipt, claim.log, key, first).receipt == receipt
+    for demand in (("@another", key, first), (claim.log, "another", first), (claim.log, key, first + 1)):
+        with refused():
+            verifier.verify_selection(receipt, *demand)
+    with refused():
+        verifier.verify_range(receipt, claim.log)
 
 
 def test_a_key_must_be_the_one_that_was_demanded() -> None:
@@ -222,12 +236,13 @@ def test_export(case: Case) -> None:
         unhex(case["exportHex"]),
         list[quorate.Entry](),
     )
+    part = {"first": case.get("from"), "last": case.get("to")}
     if case["verdict"] == "refused":
         with pytest.raises(quorate.VerificationError) as raised:
-            verifier.verify_export(Trickle(file), case["log"])
+            verifier.verify_export(Trickle(file), case["log"], **part)
         assert raised.value.check == case["check"]
         return
-    whole = verifier.verify_export(Trickle(file), case["log"], entries.append)
+    whole = verifier.verify_export(Trickle(file), case["log"], entries.append, **part)
     assert (str(whole.block), f"{whole.log} {whole.first} {whole.last}") == (case["block"], case["range"])
     assert [f"{entry.index}:{entry.position.hash}" for entry in entries] == case["entries"]
     with pytest.raises(quorate.VerificationError, match='"claim"'):

@@ -81,16 +81,26 @@ class Trimmed(_message.Message):
     def __init__(self, count: _Optional[int] = ..., oldest: _Optional[int] = ..., more: _Optional[bool] = ...) -> None: ...
 
 class Log(_message.Message):
-    __slots__ = ("oldest", "newest", "hash", "agreement")
+    __slots__ = ("oldest", "newest", "hash", "agreement", "tree")
     OLDEST_FIELD_NUMBER: _ClassVar[int]
     NEWEST_FIELD_NUMBER: _ClassVar[int]
     HASH_FIELD_NUMBER: _ClassVar[int]
     AGREEMENT_FIELD_NUMBER: _ClassVar[int]
+    TREE_FIELD_NUMBER: _ClassVar[int]
     oldest: int
     newest: int
     hash: bytes
     agreement: Agreement
-    def __init__(self, oldest: _Optional[int] = ..., newest: _Optional[int] = ..., hash: _Optional[bytes] = ..., agreement: _Optional[_Union[Agreement, _Mapping]] = ...) -> None: ...
+    tree: Tree
+    def __init__(self, oldest: _Optional[int] = ..., newest: _Optional[int] = ..., hash: _Optional[bytes] = ..., agreement: _Optional[_Union[Agreement, _Mapping]] = ..., tree: _Optional[_Union[Tree, _Mapping]] = ...) -> None: ...
+
+class Tree(_message.Message):
+    __slots__ = ("first", "root")
+    FIRST_FIELD_NUMBER: _ClassVar[int]
+    ROOT_FIELD_NUMBER: _ClassVar[int]
+    first: int
+    root: bytes
+    def __init__(self, first: _Optional[int] = ..., root: _Optional[bytes] = ...) -> None: ...
 
 class Agreement(_message.Message):
     __slots__ = ("agreed", "due", "skips", "settings_hash", "prepaid_from")
@@ -115,7 +125,7 @@ class AgreedState(_message.Message):
     def __init__(self, index: _Optional[int] = ..., digest: _Optional[bytes] = ...) -> None: ...
 
 class Entry(_message.Message):
-    __slots__ = ("index", "previous_hash", "member", "key", "height", "time", "id", "data")
+    __slots__ = ("index", "previous_hash", "member", "key", "height", "time", "id", "data", "entry_key", "headers", "producer", "sequence")
     INDEX_FIELD_NUMBER: _ClassVar[int]
     PREVIOUS_HASH_FIELD_NUMBER: _ClassVar[int]
     MEMBER_FIELD_NUMBER: _ClassVar[int]
@@ -124,6 +134,10 @@ class Entry(_message.Message):
     TIME_FIELD_NUMBER: _ClassVar[int]
     ID_FIELD_NUMBER: _ClassVar[int]
     DATA_FIELD_NUMBER: _ClassVar[int]
+    ENTRY_KEY_FIELD_NUMBER: _ClassVar[int]
+    HEADERS_FIELD_NUMBER: _ClassVar[int]
+    PRODUCER_FIELD_NUMBER: _ClassVar[int]
+    SEQUENCE_FIELD_NUMBER: _ClassVar[int]
     index: int
     previous_hash: bytes
     member: str
@@ -132,7 +146,19 @@ class Entry(_message.Message):
     time: int
     id: str
     data: bytes
-    def __init__(self, index: _Optional[int] = ..., previous_hash: _Optional[bytes] = ..., member: _Optional[str] = ..., key: _Optional[bytes] = ..., height: _Optional[int] = ..., time: _Optional[int] = ..., id: _Optional[str] = ..., data: _Optional[bytes] = ...) -> None: ...
+    entry_key: bytes
+    headers: _containers.RepeatedCompositeFieldContainer[Header]
+    producer: str
+    sequence: int
+    def __init__(self, index: _Optional[int] = ..., previous_hash: _Optional[bytes] = ..., member: _Optional[str] = ..., key: _Optional[bytes] = ..., height: _Optional[int] = ..., time: _Optional[int] = ..., id: _Optional[str] = ..., data: _Optional[bytes] = ..., entry_key: _Optional[bytes] = ..., headers: _Optional[_Iterable[_Union[Header, _Mapping]]] = ..., producer: _Optional[str] = ..., sequence: _Optional[int] = ...) -> None: ...
+
+class Header(_message.Message):
+    __slots__ = ("name", "value")
+    NAME_FIELD_NUMBER: _ClassVar[int]
+    VALUE_FIELD_NUMBER: _ClassVar[int]
+    name: str
+    value: bytes
+    def __init__(self, name: _Optional[str] = ..., value: _Optional[bytes] = ...) -> None: ...
 
 class Position(_message.Message):
     __slots__ = ("index",)

@@ -115,12 +115,22 @@ class EntryClaim(_message.Message):
     def __init__(self, kind: _Optional[str] = ..., name: _Optional[str] = ..., value: _Optional[bytes] = ..., siblings: _Optional[_Iterable[bytes]] = ..., other: _Optional[_Union[Leaf, _Mapping]] = ..., parts: _Optional[_Iterable[_Union[EntryClaim, _Mapping]]] = ...) -> None: ...
 
 class EntriesClaim(_message.Message):
-    __slots__ = ("entries", "predecessors")
+    __slots__ = ("entries", "predecessors", "runs")
     ENTRIES_FIELD_NUMBER: _ClassVar[int]
     PREDECESSORS_FIELD_NUMBER: _ClassVar[int]
+    RUNS_FIELD_NUMBER: _ClassVar[int]
     entries: _containers.RepeatedCompositeFieldContainer[EntryClaim]
     predecessors: _containers.RepeatedScalarFieldContainer[bytes]
-    def __init__(self, entries: _Optional[_Iterable[_Union[EntryClaim, _Mapping]]] = ..., predecessors: _Optional[_Iterable[bytes]] = ...) -> None: ...
+    runs: _containers.RepeatedCompositeFieldContainer[Run]
+    def __init__(self, entries: _Optional[_Iterable[_Union[EntryClaim, _Mapping]]] = ..., predecessors: _Optional[_Iterable[bytes]] = ..., runs: _Optional[_Iterable[_Union[Run, _Mapping]]] = ...) -> None: ...
+
+class Run(_message.Message):
+    __slots__ = ("values", "siblings")
+    VALUES_FIELD_NUMBER: _ClassVar[int]
+    SIBLINGS_FIELD_NUMBER: _ClassVar[int]
+    values: _containers.RepeatedScalarFieldContainer[bytes]
+    siblings: _containers.RepeatedScalarFieldContainer[bytes]
+    def __init__(self, values: _Optional[_Iterable[bytes]] = ..., siblings: _Optional[_Iterable[bytes]] = ...) -> None: ...
 
 class Leaf(_message.Message):
     __slots__ = ("key_hash", "value_hash")

@@ -32,7 +32,8 @@ export function parseJson(content: Content, maxBytes: number): Json {
     } else {
       wellFormed(!Object.hasOwn(parent, member), `the member ${JSON.stringify(member)} is repeated`);
       // An assignment would treat "__proto__" specially.
-      Object.defineProperty(parent, member, { value, enumerable: true, writable: true, configurable: true });
+      if (member !== "__proto__") parent[member] = value;
+      else Object.defineProperty(parent, member, { value, enumerable: true, writable: true, configurable: true });
     }
   }
 

@@ -196,7 +196,8 @@ const verify = { maxAgeMillis: 2n ** 62n };
 
 test("with a genesis, an append is believed only if the log has its entry", async (t) => {
   const log = RANGE.range!.split(" ")[0]!;
-  const [entry] = verifyLog(genesis, receiptOf(RANGE), { log, limit: 1 }).entries as [LogEntry];
+  const fromIndex = BigInt(RANGE.entries![0]!.split(":")[0]!);
+  const [entry] = verifyLog(genesis, receiptOf(RANGE), { log, fromIndex, limit: 1 }).entries as [LogEntry];
   const { id, member, data, entryKey, headers } = entry;
   const entries = [{ outcome: "appended", index: Number(entry.index) }];
   const result = { member, ...entries[0], entries, ...TRANSACTION, receipt: RANGE.receiptHex };

@@ -1,21 +1,25 @@
-// The pages that read logs: the list of logs, and the entries of one.
+// The pages that read logs: the list of logs, and the entries of one, or those with a key.
 
 import { blockLink } from "../blocks.js";
 import { code, html, link, memberLink, memberLinks, note, section, table, tableRow, wrapping } from "../dom.js";
-import { bytes, count, duration, instant, whole } from "../format.js";
+import { bytes, clip, count, duration, instant, whole } from "../format.js";
 import { connection, every, showError } from "../main.js";
 import { addBuiltPages } from "../pages.js";
 import { keyed, withState } from "../patch.js";
 import { addFinder } from "../search.js";
-import { inline, valueBox } from "../text.js";
+import { fieldsOf, inline, valueBox } from "../text.js";
 
 const LOGS = 50;
 const ENTRIES = 20;
+const MAX_KEY_BYTES = 1024;
+const SHOWN_KEY_LENGTH = 100;
 const SEARCHED_LOGS = 10_000;
 const NAME = String.raw`((?:@|[\w.-]{1,64}/)[\w.-]{1,64})`;
 
 /** The entries that were shown last, oldest first. They never change, so a refresh fetches only the others. */
 let known = { log: "", entries: [] };
+/** The same for the entries with a key. `next` is where the search goes on. */
+let selected = { address: "", entries: [], next: undefined };
 let genesis;
 
 /** What the address names, if it is one of these pages. */
@@ -23,6 +27,9 @@ function route() {
   const link = "to-logs";
   const list = location.hash.match(String.raw`^#logs(?:\?after=${NAME})?$`);
   if (list !== null) return { page: "logs", link, title: "Logs", after: list[1] };
+  const [, selectedLog, key, from] =
+    location.hash.match(String.raw`^#log/${NAME}\?key=((?:[0-9a-f]{2})+)(?:&from=([1-9]\d{0,14}))?$`) ?? [];
+  if (key) return { page: "log", link, title: `Log ${selectedLog}`, log: selectedLog, key, from: Number(from ?? 1) };
   const [, log, name, index] =
     location.hash.match(String.raw`^#log/${NAME}(?:\?(from|last|transaction)=([1-9]\d{0,14}))?$`) ?? [];
   return log && { page: "log", link, title: `Log ${log}`, log, ...(name && { [name]: Number(index) }) };
@@ -31,8 +38,13 @@ function route() {
 const ask = (method, params) => connection.find(method, { ...params, consistency: "stale" });
 
 async function build(wanted) {
-  const show = wanted.page === "logs" ? logList : wanted.transaction === undefined ? entryList : goToTransaction;
-  return { sections: [await show(wanted)] };
+  return { sections: [await builderOf(wanted)(wanted)] };
+}
+
+function builderOf({ page, key, transaction }) {
+  if (page === "logs") return logList;
+  if (key !== undefined) return entriesWithKey;
+  return transaction === undefined ? entryList : goToTransaction;
 }
 
 every(1000, addBuiltPages(route, build, showError), { onAllPages: true });
@@ -94,11 +106,63 @@ async function entryList({ title, log, from, last }) {
       link(address, "From the newest"),
       ascends ? older : newer,
       indexForm(address),
+      keyForm(address),
     ),
     html("ol", { id: "log-entries", "aria-label": `Entries, ${ascends ? "oldest" : "newest"} first` }, ...items),
     html("div", { class: "pager" }, ascends ? newer : older),
     note("This page trusts its node. ", code(`quorate receipt --log ${log} --from INDEX`), " fetches a proof."),
   );
+}
+
+/** The entries whose key is `key` in hexadecimal, from the index `from` on, oldest first. */
+async function entriesWithKey({ title, log, key, from }) {
+  const bounds = await ask("log.read", { log, from: Number.MAX_SAFE_INTEGER });
+  if (bounds.missing) return refusal(title, bounds);
+  const found = await select(log, key, from, bounds);
+  genesis ??= await connection.find("chain.block", { height: 0, limit: 0 });
+  const address = `#log/${log}`;
+  const items = found.slice(0, ENTRIES).map((entry) => entryItem(log, entry));
+  const further = found[ENTRIES];
+  return section(
+    title,
+    html(
+      "p",
+      { id: "log-note", class: "foreign" },
+      items.length === 0 ? "There are no entries with the key " : "These entries have the key ",
+      ...keyText(textOf(key), key),
+      from > 1 ? `, from index ${whole(from)} on.` : ".",
+    ),
+    html(
+      "div",
+      { class: "pager" },
+      link(address, "All entries"),
+      from > 1 ? link(`${address}?key=${key}`, "From the oldest") : "",
+      keyForm(address),
+    ),
+    html("ol", { id: "log-entries", "aria-label": "Entries with the key, oldest first" }, ...items),
+    html(
+      "div",
+      { class: "pager" },
+      further ? link(`${address}?key=${key}&from=${further.index}`, "Newer entries") : "",
+    ),
+    note("This page trusts its node. A receipt proves each entry, but not that none is left out."),
+  );
+}
+
+/** A page of entries, and the first one of the next page. */
+async function select(log, key, from, { oldest, newest }) {
+  const address = `${log} ${key} ${from}`;
+  const earlier = selected.address === address ? selected : { entries: [], next: from };
+  const entries = earlier.entries.filter(({ index }) => index >= oldest);
+  let next = Math.max(earlier.next, oldest);
+  while (entries.length <= ENTRIES && next <= newest) {
+    const page = await ask("log.read", { log, from: next, entryKeyHex: key, limit: ENTRIES + 1 - entries.length });
+    if (page.missing || page.next <= next) break; // they have just been deleted
+    entries.push(...page.entries);
+    next = page.next;
+  }
+  selected = { address, entries, next };
+  return entries;
 }
 
 function size({ oldest, newest }) {
@@ -133,15 +197,64 @@ function indexForm(address) {
     placeholder: "Index",
     required: "",
   });
-  const form = html("form", {}, field, html("button", { class: "small" }, "Go"));
-  form.addEventListener("submit", (event) => {
-    event.preventDefault();
-    location.hash = `${address}?from=${field.value.replace(/\D/g, "")}`;
-  });
-  return withState(address, form);
+  return goForm(address, field, "Go", () => `from=${field.value.replace(/\D/g, "")}`);
 }
 
-function entryItem(log, { index, member, height, timeMillis, id, data, dataHex, hash }) {
+function keyForm(address) {
+  const field = html("input", {
+    class: "key",
+    "aria-label": "Key of the entries to list",
+    placeholder: "Key",
+    required: "",
+  });
+  field.addEventListener("input", () =>
+    field.setCustomValidity(hexOf(field.value).length > 2 * MAX_KEY_BYTES ? "A key has at most 1,024 bytes." : ""),
+  );
+  return goForm(address, field, "List", () => `key=${hexOf(field.value)}`);
+}
+
+function goForm(address, field, action, query) {
+  const form = html("form", {}, field, html("button", { class: "small" }, action));
+  form.addEventListener("submit", (event) => {
+    event.preventDefault();
+    location.hash = `${address}?${query()}`;
+  });
+  return withState(`${address} ${action}`, form);
+}
+
+const hexOf = (text) =>
+  Array.from(new TextEncoder().encode(text), (byte) => byte.toString(16).padStart(2, "0")).join("");
+
+/** Nothing unless the bytes are UTF-8. */
+function textOf(hex) {
+  try {
+    return decodeURIComponent(hex.replace(/../g, "%$&"));
+  } catch {
+    return undefined;
+  }
+}
+
+/** A producer's number may have more digits than JavaScript reads from JSON. */
+const numberText = (sequence) => (Number.isSafeInteger(sequence) ? "" : "about ") + sequence;
+
+const hexRemark = () => html("span", { class: "quiet" }, " in hexadecimal");
+
+function keyText(text, hex) {
+  const shown = code(inline(clip(text ?? hex, SHOWN_KEY_LENGTH)));
+  return text === undefined ? [shown, hexRemark()] : [shown];
+}
+
+function headerList(headers) {
+  const rows = headers.flatMap(({ name, value, valueHex }) => [
+    html("dt", {}, inline(name)),
+    html("dd", {}, fieldsOf(value ?? valueHex, "the header"), value === undefined ? hexRemark() : ""),
+  ]);
+  return html("dl", { class: "fields foreign", "aria-label": "Headers" }, ...rows);
+}
+
+function entryItem(log, entry) {
+  const { index, member, height, timeMillis, id, data, dataHex, hash } = entry;
+  const { entryKey, entryKeyHex, headers, producer, sequence } = entry;
   const head = html(
     "p",
     { class: "head quiet" },
@@ -153,8 +266,22 @@ function entryItem(log, { index, member, height, timeMillis, id, data, dataHex, 
     html("span", {}, instant(timeMillis)),
     html("span", {}, bytes(dataHex.length / 2) + (data === undefined ? ", in hexadecimal" : "")),
     id === undefined ? "" : html("span", { class: "foreign" }, "id ", code(inline(id))),
+    producer === undefined
+      ? ""
+      : html("span", { class: "foreign" }, `number ${numberText(sequence)} of the producer `, code(inline(producer))),
+    entryKeyHex === undefined
+      ? ""
+      : html(
+          "span",
+          { class: "foreign" },
+          "key ",
+          link(`#log/${log}?key=${entryKeyHex}`, html("span", {}, ...keyText(entryKey, entryKeyHex))),
+        ),
   );
-  return keyed(hash, html("li", {}, head, valueBox(data ?? dataHex, `entry ${index}`)));
+  return keyed(
+    hash,
+    html("li", {}, head, headers ? headerList(headers) : "", valueBox(data ?? dataHex, `entry ${index}`)),
+  );
 }
 
 /** An entry names only its block, which the node searches when somebody follows the link. */

@@ -47,9 +47,9 @@ function meaningOf(encoded: Uint8Array): Caveat {
   }
 }
 
-/** A batch means what its first new entry does or, if it has none, its last. */
+/** A batch that has ended at a conflict counts as rejected, even if it has appended earlier entries. */
 function meaningOfBatch({ first, repeated, conflict }: Placed): Caveat {
-  if (first > 0n) return SUCCESS;
   if (conflict > 0n) return rejection("conflict");
+  if (first > 0n) return SUCCESS;
   return repeated.length > 0 ? REPETITION : SUCCESS;
 }

@@ -1,13 +1,11 @@
 package io.quorate.client;
 
-import io.quorate.api.json.JsonStyle;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.api.json.JsonStyle;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.BlockTime;

@@ -1,11 +1,9 @@
 package io.quorate.cli.bench;
 
-import io.quorate.api.json.JsonStyle;
-
-
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.json.Json;
+import io.quorate.api.json.JsonStyle;
 import io.quorate.api.rpc.ChainAnswers.Head;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.api.rpc.InstanceAnswers.Identity;

@@ -34,6 +34,7 @@ import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.limits.Offenders;
+import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.replica.ReplicaSnapshot;
@@ -311,6 +312,12 @@ public final class Node implements NodeService, AutoCloseable {
     @Override
     public List<CompletableFuture<Optional<Rejection>>> submit(List<Transaction> transactions) {
         return parts.clients.intake.submit(transactions);
+    }
+
+    @Override
+    public int roomFor(Transaction transaction) {
+        return parts.clients.backlog.room(transaction, parts.clients.intake.queuedBefore(transaction))
+                / Backlog.weight(transaction);
     }
 
     @Override

@@ -89,6 +89,11 @@ public interface NodeService {
      */
     List<CompletableFuture<Optional<Rejection>>> submit(List<Transaction> transactions);
 
+    /** How many transactions like this one the backlog has room for. It may be negative. */
+    default int roomFor(Transaction transaction) {
+        return Integer.MAX_VALUE;
+    }
+
     /** The refusal that {@link #submit} would give because the backlog is full. This costs far less than submitting. */
     default Optional<Rejection> checkBacklog(Transaction transaction) {
         return Optional.empty();

@@ -41,7 +41,7 @@ public record Backlog(SortedMap<String, Member> members, int longest) {
     /**
      * The pending transactions of one member.
      *
-     * @param weight of those that are not {@linkplain Mempool#setAside set aside}
+     * @param weight of those that are not {@linkplain Mempool.Counts set aside}
      * @param cost what those take of a block, by which the members take turns
      * @param busyKeys the weight for each key that has at least {@link #BUSY}
      * @param setAside the weight of the others, for each key that has so much of them. It counts only against that key

@@ -104,6 +104,11 @@ public final class BacklogLimit implements Observer {
         return Optional.of(nanos.getAsLong() - lastBlockAt > MAX_GAP.toNanos() ? STUCK : FULL);
     }
 
+    /** The weight that the sender of a transaction can add without a burst. The argument {@code queued} is as for {@link #check}. */
+    public int room(Transaction transaction, int queued) {
+        return limit - aheadOf(transaction, queued, backlog.get());
+    }
+
     private int aheadOf(Transaction transaction, int queued, Backlog pending) {
         return shares.apply(transaction)
                 .filter(share -> !share.lane())

@@ -244,9 +244,17 @@ public final class Mempool {
         return Optional.empty();
     }
 
-    /** Says whether a pending transaction may well never get into a block. It then lengthens the {@link #backlog} of no other key. */
-    public void setAside(Entry entry, boolean isAside) {
-        source(entry).setAside(entry, isAside);
+    /** Whose {@link #backlog} a pending transaction lengthens. */
+    public enum Counts {
+        FOR_ALL,
+        /** It may well never get into a block, and is <i>set aside</i>. */
+        FOR_ITS_KEY,
+        /** It waits for an earlier transaction of its series, which it must not keep out. */
+        FOR_NONE
+    }
+
+    public void weigh(Entry entry, Counts counts) {
+        source(entry).weigh(entry, counts);
     }
 
     /** How much each member has pending. */

@@ -9,10 +9,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * The transactions that have one share of the mempool and of a block. They belong to one member, and each
@@ -37,7 +35,9 @@ final class Source {
         /** The weight of the transactions that are not set aside. */
         private int weight;
 
-        private final Set<Long> setAside = new TreeSet<>();
+        /** What each of the others adds to the next field. */
+        private final Map<Long, Integer> setAside = new TreeMap<>();
+
         private int weightSetAside;
         private long servedAt;
 
@@ -74,7 +74,7 @@ final class Source {
     /** Removes an entry, which must be here. {@code now} is the current sequence number of the pool. */
     void remove(Entry entry, long now) {
         Queue queue = Objects.requireNonNull(queues.get(entry.transaction().sender()));
-        setAside(entry, false);
+        weigh(entry, Mempool.Counts.FOR_ALL);
         queue.entries.remove(entry.number());
         if (queue.entries.isEmpty() || queue.entries.firstKey() > entry.number()) {
             queue.servedAt = now;
@@ -92,17 +92,19 @@ final class Source {
         bytes -= entry.transaction().size();
     }
 
-    /** See {@link Mempool#setAside}. The entry must be here. */
-    void setAside(Entry entry, boolean isAside) {
+    /** See {@link Mempool#weigh}. The entry must be here. */
+    void weigh(Entry entry, Mempool.Counts counts) {
         Queue queue = Objects.requireNonNull(queues.get(entry.transaction().sender()));
-        if (isAside ? queue.setAside.add(entry.number()) : queue.setAside.remove(entry.number())) {
-            int sign = isAside ? 1 : -1;
-            cost -= sign * entry.cost();
-            int moved = sign * Backlog.weight(entry.transaction());
-            queue.weightSetAside += moved;
-            queue.weight -= moved;
-            weight -= moved;
-        }
+        int ofEntry = Backlog.weight(entry.transaction());
+        int forKey = counts == Mempool.Counts.FOR_ITS_KEY ? ofEntry : 0;
+        Integer before = counts == Mempool.Counts.FOR_ALL
+                ? queue.setAside.remove(entry.number())
+                : queue.setAside.put(entry.number(), forKey);
+        queue.weightSetAside += forKey - (before == null ? 0 : before);
+        int sign = (counts == Mempool.Counts.FOR_ALL ? 0 : 1) - (before == null ? 0 : 1);
+        cost -= sign * entry.cost();
+        queue.weight -= sign * ofEntry;
+        weight -= sign * ofEntry;
     }
 
     int count() {

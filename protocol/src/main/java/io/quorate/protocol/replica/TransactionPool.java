@@ -255,7 +255,12 @@ final class TransactionPool {
 
     /** consensus.md, Overload: a transaction that no leader is made to propose must not keep others out. */
     private void sortOut(Entry entry, BlockTime now) {
-        mempool.setAside(entry, !startsTimer(entry.transaction(), now));
+        if (series.isHeld(entry.transaction().id())) {
+            mempool.weigh(entry, Mempool.Counts.FOR_NONE);
+        } else {
+            mempool.weigh(
+                    entry, startsTimer(entry.transaction(), now) ? Mempool.Counts.FOR_ALL : Mempool.Counts.FOR_ITS_KEY);
+        }
     }
 
     /** consensus.md, When a leader proposes: clients that wait for a block usually send as much again afterwards. */

@@ -198,7 +198,7 @@ class MemberSharesTest {
                 .toList();
         assertThat(mempool.backlog().aheadOf(ACME, honest)).isEqualTo(300 + 301);
 
-        aside.forEach(entry -> mempool.setAside(entry, true));
+        aside.forEach(entry -> mempool.weigh(entry, Mempool.Counts.FOR_ITS_KEY));
         assertThat(mempool.backlog().aheadOf(ACME, honest)).isEqualTo(300);
         assertThat(mempool.backlog().aheadOf(EVIL, evil))
                 .isEqualTo(600 + 300)

@@ -15,6 +15,7 @@ import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.methods.GroupCommit.Place;
 import io.quorate.node.rpc.methods.GroupCommit.Sent;
 import io.quorate.node.rpc.methods.GroupCommit.Submitted;
+import io.quorate.node.rpc.methods.TransactionSeries.Part;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.limits.ResourceScope;
@@ -41,6 +42,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import tools.jackson.databind.node.BooleanNode;
 import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.StringNode;
@@ -156,21 +158,37 @@ public final class SignedCalls {
             boolean shares,
             Predicate<List<Executed>> mayGoOn,
             Function<List<Executed>, T> result) {
-        return new TransactionSeries(
-                        signing(caller, signer),
-                        (sent, index) -> outcome(caller, sent, index),
-                        step -> submitter.onWorker(caller.from(), step),
-                        shares,
-                        mayGoOn,
-                        nanos,
-                        timeout(caller))
-                .send(operations)
-                .thenApply(all -> answerAll(all, result));
+        TransactionSeries.Wave one = (remaining, left) -> List.of(sendUpToFailure(
+                caller, signer, shares ? GroupCommit.fitting(remaining) : remaining.subList(0, 1), left));
+        return sendWaves(caller, operations, one, mayGoOn, result);
+    }
+
+    /** If an operation after the first fails, those before it are sent again without it. */
+    private CompletableFuture<Part> sendUpToFailure(
+            Caller caller, Signer signer, List<byte[]> operations, Duration left) {
+        return signing(caller, signer).send(operations, left).whenEnded().thenCompose(sent -> {
+            int failed = GroupCommit.failedOperation(sent.completion()).orElse(0);
+            return failed > 0
+                    ? sendUpToFailure(caller, signer, operations.subList(0, failed), left)
+                            .thenApply(part -> new Part(part.outcomes(), false))
+                    : CompletableFuture.completedFuture(part(caller, sent));
+        });
+    }
+
+    private Part part(Caller caller, Sent sent) {
+        Outcome first = outcome(caller, sent, 0);
+        return first instanceof Executed
+                ? new Part(
+                        IntStream.range(0, sent.transaction().operations().size())
+                                .mapToObj(index -> outcome(caller, sent, index))
+                                .toList(),
+                        true)
+                : new Part(List.of(first), false);
     }
 
     /**
-     * Like {@link #sendInOrder}, for the operations of one series (ledger.md, Series). The chain keeps their order, so each gets a transaction
-     * at once. The call does not wait for those after a failure, which may still take effect.
+     * Like {@link #sendInOrder}, for the operations of one series (ledger.md, Series). The chain keeps their order, so as many transactions are
+     * under way as the backlog has room for. The call does not wait for those after a failure, which may still take effect.
      */
     public <T> CompletableFuture<RpcAnswer<T>> sendAtOnce(
             Caller caller,
@@ -178,34 +196,43 @@ public final class SignedCalls {
             List<Operation> operations,
             Predicate<List<Executed>> mayGoOn,
             Function<List<Executed>, T> result) {
+        return sendWaves(
+                caller,
+                operations,
+                (remaining, left) -> sendWhatFits(caller, signer, remaining, left),
+                mayGoOn,
+                result);
+    }
+
+    private List<CompletableFuture<Part>> sendWhatFits(
+            Caller caller, Signer signer, List<byte[]> operations, Duration timeout) {
         TransactionBatch batch = new TransactionBatch();
-        List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
-        for (Operation operation : operations) {
-            Submitted sent = add(scopeOfWrites(caller), signer, List.of(operation.encode()), batch, timeout(caller));
-            outcomes.add(outcome(caller, sent.whenEnded().thenApply(done -> new Place(done, 0))));
+        List<CompletableFuture<Part>> outcomes = new ArrayList<>();
+        for (int count = 1; outcomes.size() < count; ) {
+            Submitted sent =
+                    add(scopeOfWrites(caller), signer, List.of(operations.get(outcomes.size())), batch, timeout);
+            if (outcomes.isEmpty()) {
+                count = Math.clamp(node.roomFor(sent.transaction()), 1, operations.size());
+            }
+            outcomes.add(sent.whenEnded().thenApply(done -> part(caller, done)));
         }
         submitter.submit(batch);
-        return firstOf(outcomes, new ArrayList<>(), mayGoOn).thenApply(all -> answerAll(all, result));
+        return outcomes;
     }
 
-    private static CompletableFuture<List<Outcome>> firstOf(
-            List<CompletableFuture<Outcome>> outcomes, List<Executed> done, Predicate<List<Executed>> mayGoOn) {
-        return outcomes.get(done.size()).thenCompose(next -> {
-            if (!(next instanceof Executed executed)) {
-                return CompletableFuture.completedFuture(done.isEmpty() ? List.of(next) : List.copyOf(done));
-            }
-            done.add(executed);
-            return done.size() < outcomes.size() && mayGoOn.test(done)
-                    ? firstOf(outcomes, done, mayGoOn)
-                    : CompletableFuture.completedFuture(List.copyOf(done));
-        });
-    }
-
-    /** @param all one failure, or else outcomes that are all executed */
-    private static <T> RpcAnswer<T> answerAll(List<Outcome> all, Function<List<Executed>, T> result) {
-        return answer(
-                all.getLast(),
-                last -> result.apply(all.stream().map(Executed.class::cast).toList()));
+    private <T> CompletableFuture<RpcAnswer<T>> sendWaves(
+            Caller caller,
+            List<Operation> operations,
+            TransactionSeries.Wave wave,
+            Predicate<List<Executed>> mayGoOn,
+            Function<List<Executed>, T> result) {
+        return new TransactionSeries(
+                        wave, step -> submitter.onWorker(caller.from(), step), mayGoOn, nanos, timeout(caller))
+                .send(operations)
+                .thenApply(all -> answer(
+                        all.getLast(),
+                        last -> result.apply(
+                                all.stream().map(Executed.class::cast).toList())));
     }
 
     static ResourceScope scopeOfWrites(Caller caller) {

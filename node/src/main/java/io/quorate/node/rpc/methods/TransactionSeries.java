@@ -1,7 +1,6 @@
 package io.quorate.node.rpc.methods;
 
 import io.quorate.chain.module.Operation;
-import io.quorate.node.rpc.methods.GroupCommit.Sent;
 import io.quorate.node.rpc.methods.SignedCalls.Executed;
 import io.quorate.node.rpc.methods.SignedCalls.Outcome;
 import java.time.Duration;
@@ -11,27 +10,32 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
- * Sends the operations of one call in successive transactions. The chain orders only the operations within a transaction, so each
- * is sent once the one before it is final. Doing that here saves a distant caller a round trip for each. Used once.
+ * Sends the operations of one call in successive waves of transactions, each once the one before it is final. Doing that here saves a distant
+ * caller a round trip for each. Used once.
  */
 final class TransactionSeries {
-    private final GroupCommit.Signing signing;
-    private final OutcomeOf outcomeOf;
+    private final Wave wave;
     private final Turns turns;
-    private final boolean shares;
     private final Predicate<List<Executed>> mayGoOn;
     private final LongSupplier nanos;
     private final Duration timeout;
     private final long began;
-    private final List<Outcome> outcomes = new ArrayList<>();
+    private final List<Executed> done = new ArrayList<>();
 
-    /** Reads the outcome of an operation from its transaction. */
-    interface OutcomeOf {
-        Outcome at(Sent sent, int index);
+    /** Sends the first of the remaining operations, in one or more transactions. */
+    interface Wave {
+        List<CompletableFuture<Part>> send(List<byte[]> remaining, Duration left);
     }
+
+    /**
+     * What has become of one transaction of a wave.
+     *
+     * @param outcomes one failure, or else those of its first operations, which have all executed
+     * @param isWhole whether no operation has failed
+     */
+    record Part(List<Outcome> outcomes, boolean isWhole) {}
 
     /** Makes the caller pay for the signing of further transactions. */
     interface Turns {
@@ -39,22 +43,10 @@ final class TransactionSeries {
         CompletableFuture<List<Outcome>> take(Function<Boolean, CompletableFuture<List<Outcome>>> step);
     }
 
-    /**
-     * @param shares whether a transaction may have several of the operations
-     * @param mayGoOn whether a further transaction may follow all these results
-     */
-    TransactionSeries(
-            GroupCommit.Signing signing,
-            OutcomeOf outcomeOf,
-            Turns turns,
-            boolean shares,
-            Predicate<List<Executed>> mayGoOn,
-            LongSupplier nanos,
-            Duration timeout) {
-        this.signing = signing;
-        this.outcomeOf = outcomeOf;
+    /** @param mayGoOn whether a further transaction may follow all these results */
+    TransactionSeries(Wave wave, Turns turns, Predicate<List<Executed>> mayGoOn, LongSupplier nanos, Duration timeout) {
+        this.wave = wave;
         this.turns = turns;
-        this.shares = shares;
         this.mayGoOn = mayGoOn;
         this.nanos = nanos;
         this.timeout = timeout;
@@ -63,45 +55,34 @@ final class TransactionSeries {
 
     /** The outcomes of the operations that took effect or, if there is none, the failure of the first. */
     CompletableFuture<List<Outcome>> send(List<Operation> operations) {
-        return sendNext(operations.stream().map(Operation::encode).toList(), timeout);
+        List<byte[]> all = operations.stream().map(Operation::encode).toList();
+        return await(all, wave.send(all, timeout));
     }
 
-    private CompletableFuture<List<Outcome>> sendNext(List<byte[]> remaining, Duration left) {
-        List<byte[]> next = shares ? GroupCommit.fitting(remaining) : remaining.subList(0, 1);
-        return sendUpToFailure(next, left).thenCompose(sent -> {
-            Outcome first = outcomeOf.at(sent, 0);
-            if (!(first instanceof Executed)) {
-                return CompletableFuture.completedFuture(outcomes.isEmpty() ? List.of(first) : outcomes);
+    private CompletableFuture<List<Outcome>> await(List<byte[]> all, List<CompletableFuture<Part>> parts) {
+        return parts.getFirst().thenCompose(part -> {
+            if (!(part.outcomes().getFirst() instanceof Executed)) {
+                return done.isEmpty() ? CompletableFuture.completedFuture(part.outcomes()) : end();
             }
-            List<Executed> done = IntStream.range(
-                            0, sent.transaction().operations().size())
-                    .mapToObj(index -> (Executed) outcomeOf.at(sent, index))
-                    .toList();
-            outcomes.addAll(done);
-            if (done.size() < next.size()
-                    || next.size() == remaining.size()
-                    || !mayGoOn.test(outcomes.stream().map(Executed.class::cast).toList())) {
-                return CompletableFuture.completedFuture(outcomes);
+            part.outcomes().forEach(outcome -> done.add((Executed) outcome));
+            if (!part.isWhole() || done.size() == all.size() || !mayGoOn.test(done)) {
+                return end();
             }
-            return turns.take(granted -> goOn(granted, remaining.subList(next.size(), remaining.size())));
+            return parts.size() > 1
+                    ? await(all, parts.subList(1, parts.size()))
+                    : turns.take(granted -> goOn(granted, all));
         });
     }
 
     /** A transaction that begins late would probably time out, and be sent twice. */
-    private CompletableFuture<List<Outcome>> goOn(boolean granted, List<byte[]> remaining) {
+    private CompletableFuture<List<Outcome>> goOn(boolean granted, List<byte[]> all) {
         Duration left = timeout.minusNanos(nanos.getAsLong() - began);
         return granted && left.compareTo(timeout.dividedBy(2)) >= 0
-                ? sendNext(remaining, left)
-                : CompletableFuture.completedFuture(outcomes);
+                ? await(all, wave.send(all.subList(done.size(), all.size()), left))
+                : end();
     }
 
-    /** If an operation after the first fails, those before it are sent again without it. */
-    private CompletableFuture<Sent> sendUpToFailure(List<byte[]> operations, Duration left) {
-        return signing.send(operations, left).whenEnded().thenCompose(sent -> {
-            int failed = GroupCommit.failedOperation(sent.completion()).orElse(0);
-            return failed > 0
-                    ? sendUpToFailure(operations.subList(0, failed), left)
-                    : CompletableFuture.completedFuture(sent);
-        });
+    private CompletableFuture<List<Outcome>> end() {
+        return CompletableFuture.completedFuture(List.copyOf(done));
     }
 }

@@ -112,7 +112,12 @@ public final class TransactionIntake implements Observer {
 
     /** Refuses a transaction for which the backlog is full. This is cheap. */
     public Optional<Rejection> checkBacklog(Transaction transaction) {
-        return full.check(transaction, queued.aheadOf(transaction.sender()));
+        return full.check(transaction, queuedBefore(transaction));
+    }
+
+    /** The weight that comes before a transaction on its way to the mempool. */
+    public int queuedBefore(Transaction transaction) {
+        return queued.aheadOf(transaction.sender());
     }
 
     /** The answer to a transaction that is not worth a signature check; empty if it is. */

@@ -1,9 +1,5 @@
 package io.quorate.cli.hostile;
 
-import io.quorate.modules.log.BatchCalls;
-import io.quorate.modules.proto.LogV3Proto;
-
-
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import io.quorate.chain.governance.Governance;
@@ -37,12 +33,14 @@ import io.quorate.modules.approvals.PolicyKeys;
 import io.quorate.modules.approvals.PolicyVersion;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.Electorate;
+import io.quorate.modules.log.BatchCalls;
 import io.quorate.modules.log.LogCalls;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Person;
 import io.quorate.modules.proto.ApprovalsProto.Version;
 import io.quorate.modules.proto.KvProto;
+import io.quorate.modules.proto.LogV3Proto;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;

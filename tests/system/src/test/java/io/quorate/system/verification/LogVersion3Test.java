@@ -1,36 +1,34 @@
 package io.quorate.system.verification;
 
-import org.junit.jupiter.api.AutoClose;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.node.cluster.ClusterNode;
-import io.quorate.cli.CommandResult;
-import io.quorate.crypto.keystore.DevelopmentKeys;
-import java.time.Duration;
-import io.quorate.apps.log.client.EntryHeader;
-import io.quorate.node.cluster.InProcessCluster;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.quorate.modules.log.LogCalls;
-import java.util.Map;
-import java.util.Optional;
-import java.nio.file.Path;
-import io.quorate.sdk.ProvenEntry;
-import io.quorate.sdk.Quorate;
-import io.quorate.sdk.QuorateException;
-import io.quorate.system.support.Rpc;
-import org.junit.jupiter.api.io.TempDir;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.apps.log.client.EntryHeader;
 import io.quorate.chain.proto.GovernanceProto.Action;
+import io.quorate.cli.CommandResult;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.modules.log.LogCalls;
+import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.sdk.Appended;
 import io.quorate.sdk.Event;
 import io.quorate.sdk.Log;
 import io.quorate.sdk.NamedProducer;
+import io.quorate.sdk.ProvenEntry;
+import io.quorate.sdk.Quorate;
+import io.quorate.sdk.QuorateException;
+import io.quorate.system.support.Rpc;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Version 3 of the module log on real nodes, through the Java client and the commands. */
 class LogVersion3Test {
@@ -169,9 +167,14 @@ class LogVersion3Test {
                     .setVersion(3);
             cluster.govern(upgrade.build());
             Rpc rpc = new Rpc(cluster.node("alice"));
-            while (rpc.result("log.get", Map.of("log", LOG)).get("moduleVersion").asInt() < 3) { cluster.awaitBlocks(1); }
+            while (rpc.result("log.get", Map.of("log", LOG))
+                            .get("moduleVersion")
+                            .asInt()
+                    < 3) {
+                cluster.awaitBlocks(1);
+            }
 
-assertThat(log.append(old.id(), "old").join().status()).isEqualTo(Appended.Status.REPEATED);
+            assertThat(log.append(old.id(), "old").join().status()).isEqualTo(Appended.Status.REPEATED);
             assertThat(log.append(event(2)).join().index()).isEqualTo(2);
             assertThat(log.find("alice", old.id())).contains(1L);
         }

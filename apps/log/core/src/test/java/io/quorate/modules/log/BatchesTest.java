@@ -1,30 +1,26 @@
 package io.quorate.modules.log;
 
-import io.quorate.protocol.types.StorageBudget;
-
-
-import com.google.protobuf.ByteString;
-import io.quorate.protocol.types.Bytes;
-import java.util.Collections;
-import java.time.Duration;
-import io.quorate.chain.governance.Governance;
-import io.quorate.crypto.hash.Hash;
-import java.util.List;
-import io.quorate.modules.proto.LogProto;
-import io.quorate.chain.MemberChain;
-import java.util.Optional;
-import io.quorate.chain.members.Payer;
-import io.quorate.chain.governance.Proposals;
-import com.google.protobuf.TextFormat;
-import io.quorate.protocol.types.TransactionResult;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.TextFormat;
+import io.quorate.chain.MemberChain;
+import io.quorate.chain.governance.Governance;
+import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.members.Payer;
 import io.quorate.chain.module.Operation;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.modules.proto.LogProto;
 import io.quorate.modules.proto.LogV3Proto.NewEntry;
 import io.quorate.modules.proto.LogV3Proto.Placed;
+import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.StorageBudget;
+import io.quorate.protocol.types.TransactionResult;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
@@ -126,13 +122,12 @@ class BatchesTest extends Version3Chain {
     @Test
     void dataCountsOnceAgainstTheBudgetAndATrimIsFree() {
         chain = new MemberChain(chain.genesis().withStorageBudget(new StorageBudget(1 << 20, DAY)), MODULES);
-LongSupplier balance = () -> chain.ledger().balances(chain.state()).at(Payer.general("anna"), chain.time());
+        LongSupplier balance = () -> chain.ledger().balances(chain.state()).at(Payer.general("anna"), chain.time());
         long before = balance.getAsLong();
 
         succeed(ANNA, batch(LOG, Collections.nCopies(200, entry("x".repeat(300)).build())));
         assertThat(before - balance.getAsLong()).isBetween(60_000L, 70_000L);
 
-        
         before = balance.getAsLong();
         assertThat(succeed(ANNA, LogCalls.trim(LOG, 201)).getTrimmed().getCount())
                 .isEqualTo(200);

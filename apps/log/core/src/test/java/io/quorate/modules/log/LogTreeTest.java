@@ -1,33 +1,31 @@
 package io.quorate.modules.log;
 
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.protobuf.ByteString;
+import io.quorate.chain.ModuleSource;
 import io.quorate.chain.snapshot.ChainSnapshots;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import io.quorate.protocol.memory.MemorySortedState;
-import io.quorate.protocol.memory.MemoryState;
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.store.SideKeys;
+import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.merkle.MerkleProof;
 import io.quorate.crypto.merkle.MerkleTree;
-import io.quorate.chain.ModuleSource;
-import java.util.Optional;
-import io.quorate.chain.state.Overlay;
-import java.util.function.Predicate;
-import io.quorate.chain.store.SideKeys;
+import io.quorate.protocol.memory.MemorySortedState;
+import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.SortedState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StorageException;
-import io.quorate.chain.store.TableReader;
-import java.util.TreeMap;
-
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** log.md, The tree and Storage. */

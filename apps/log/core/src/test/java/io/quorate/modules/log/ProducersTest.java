@@ -1,18 +1,16 @@
 package io.quorate.modules.log;
 
-import io.quorate.protocol.port.Application;
-import com.google.protobuf.ByteString;
-import java.time.Duration;
-import java.util.List;
-import java.util.stream.LongStream;
-import io.quorate.protocol.types.Transaction;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.quorate.chain.module.Operation;
 import io.quorate.modules.proto.LogV3Proto.Batch;
 import io.quorate.modules.proto.LogV3Proto.Numbering;
+import io.quorate.protocol.port.Application;
+import io.quorate.protocol.types.Transaction;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** log.md, Producers. */

@@ -1,31 +1,29 @@
 package io.quorate.modules.log;
 
-import com.google.protobuf.ByteString;
-import io.quorate.chain.module.ChainModule;
-import java.time.Duration;
-import io.quorate.chain.module.FailureReason;
-import java.util.List;
-import java.util.stream.LongStream;
-import io.quorate.chain.MemberChain;
-import io.quorate.protocol.memory.MemorySortedState;
-import io.quorate.protocol.types.ModuleSpec;
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.chain.store.SideKeys;
-import io.quorate.chain.builtin.SideScanner;
-import java.util.stream.Stream;
-import io.quorate.chain.store.TableReader;
-import io.quorate.protocol.types.TransactionResult;
-import java.util.TreeMap;
-import io.quorate.modules.proto.LogProto.Usage;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import io.quorate.chain.MemberChain;
+import io.quorate.chain.builtin.SideScanner;
+import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.module.FailureReason;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.store.SideKeys;
+import io.quorate.chain.store.TableReader;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.modules.proto.LogProto.Usage;
 import io.quorate.modules.proto.LogV3Proto.Batch;
 import io.quorate.modules.proto.LogV3Proto.NewEntry;
 import io.quorate.modules.proto.LogV3Proto.Result;
 import io.quorate.modules.proto.LogV3Proto.Settings;
+import io.quorate.protocol.memory.MemorySortedState;
+import io.quorate.protocol.types.ModuleSpec;
+import io.quorate.protocol.types.TransactionResult;
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** A chain of anna and ben with version 3 of the module. A block follows the one before it after a second. */
 abstract class Version3Chain {

@@ -1,15 +1,13 @@
 package io.quorate.node.rpc;
 
-import java.util.Collections;
-import org.junit.jupiter.params.provider.CsvSource;
-import tools.jackson.databind.JsonNode;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.quorate.modules.log.ProducerNames;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.modules.log.ProducerNames;
+import java.util.Collections;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The methods {@code log.*} for what version 3 has added, on a node with the real ledger. */
 class ProducerMethodsTest extends HistoryFixture {

@@ -1,37 +1,35 @@
 package io.quorate.apps.log.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.api.application.Applications;
-import java.util.ArrayList;
+import io.quorate.chain.store.TableReader;
+import io.quorate.modules.log.LogTables;
+import io.quorate.protocol.port.BlockStore.Commit;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.Round;
+import io.quorate.simulator.Simulation;
+import io.quorate.simulator.cluster.RunObserver;
+import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.ClientLoad;
-import java.util.Collections;
-import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Fault;
-import java.util.List;
-import io.quorate.modules.log.LogTables;
-import io.quorate.simulator.scheme.MemberKeys;
-import io.quorate.simulator.module.ModuleSetup;
-import java.util.OptionalInt;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.quorate.protocol.port.ReadableState;
-import io.quorate.protocol.types.Round;
-import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.scenario.ServerBehavior;
-import io.quorate.simulator.Simulation;
+import io.quorate.simulator.scheme.MemberKeys;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
-import io.quorate.protocol.sync.SyncStatus;
-import io.quorate.chain.store.TableReader;
 import org.junit.jupiter.api.Tag;
-
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@link ProducerCheck} holds, and all batches of an honest member arrive, whatever leaders, disks and snapshots do. */

@@ -1,10 +1,9 @@
 package io.quorate.system.corpus.recorder;
 
+import static io.quorate.system.corpus.recorder.ChainRecording.OK;
+
 import java.io.IOException;
 import java.util.List;
-
-
-import static io.quorate.system.corpus.recorder.ChainRecording.OK;
 
 /** Version 3 of the module log, on a chain that has entries of version 2. It compiles against releases without that version. */
 record LogBatchesScript(ChainRecording chain) {

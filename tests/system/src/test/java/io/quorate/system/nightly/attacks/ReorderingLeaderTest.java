@@ -1,36 +1,34 @@
 package io.quorate.system.nightly.attacks;
 
-import java.util.concurrent.atomic.AtomicInteger;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.crypto.signature.Signer;
+import io.quorate.network.p2p.PeerInfo;
+import io.quorate.node.cluster.HostileReplica;
+import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.cluster.TestMember;
+import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockProposal;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import io.quorate.node.cluster.HostileReplica;
-import io.quorate.node.cluster.InProcessCluster;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.quorate.sdk.LogConsumer;
-import io.quorate.system.support.MemberProcess;
-import java.nio.file.Path;
-import io.quorate.protocol.types.PeerId;
-import io.quorate.network.p2p.PeerInfo;
-import io.quorate.sdk.Quorate;
-import io.quorate.crypto.signature.Signer;
-import io.quorate.protocol.codec.SigningBytes;
-import org.junit.jupiter.api.io.TempDir;
-import io.quorate.node.cluster.TestMember;
-import io.quorate.protocol.types.Transaction;
-import io.quorate.protocol.types.VoteSubject;
-
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.sdk.Appended;
 import io.quorate.sdk.Log;
+import io.quorate.sdk.LogConsumer;
+import io.quorate.sdk.Quorate;
+import io.quorate.system.support.MemberProcess;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A producer's entries arrive once and in order, while dave reverses or halves his blocks, and the client's node is killed again and again. */
 class ReorderingLeaderTest {

@@ -61,7 +61,7 @@ final class LogMeanings {
                 result.getAttested() == LogProto.AttestOutcome.DIVERGED
                         ? CallMeaning.refusal("diverged", "A quorum has attested another state for this entry.")
                         : CallMeaning.success();
-            case PLACED -> meaning(ofFirst(result.getPlaced()), log);
+            case PLACED -> meaning(result.getPlaced(), log);
             case OVERTAKEN ->
                 CallMeaning.repetition(
                         "Nothing was appended: the producer has reached the number " + result.getOvertaken() + ".");
@@ -69,16 +69,19 @@ final class LogMeanings {
         };
     }
 
-    /** A batch means what its first new entry does or, if it has none, its last. */
-    private static LogV3Proto.Result ofFirst(LogV3Proto.Placed placed) {
-        LogV3Proto.Result.Builder one = LogV3Proto.Result.newBuilder();
-        if (placed.getFirst() > 0 || (placed.getRepeatedCount() == 0 && placed.getConflict() == 0)) {
-            return one.setAppended(placed.getFirst()).build();
+    private static CallMeaning meaning(LogV3Proto.Placed placed, Optional<String> log) {
+        if (placed.getConflict() > 0) {
+            return about(
+                    CallMeaning.refusal(
+                            "rejected (conflict)",
+                            "The batch has ended after " + placed.getCount() + " of its entries: entry "
+                                    + placed.getConflict() + " has the id of the next with other data."),
+                    log,
+                    placed.getConflict());
         }
-        return (placed.getConflict() > 0
-                        ? one.setConflict(placed.getConflict())
-                        : one.setRepeated(placed.getRepeatedList().getLast().getIndex()))
-                .build();
+        return placed.getFirst() > 0
+                ? about(CallMeaning.success(), log, placed.getFirst())
+                : CallMeaning.repetition("Nothing was appended: the log has these entries already.");
     }
 
     private static CallMeaning about(CallMeaning meaning, Optional<String> log, long index) {

@@ -1,22 +1,20 @@
 package io.quorate.apps.log.simulation;
 
-import java.util.ArrayList;
-import io.quorate.modules.log.BatchCalls;
 import com.google.protobuf.ByteString;
-import io.quorate.simulator.module.ClientContext;
-import java.util.stream.IntStream;
-import java.util.List;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.store.TableReader;
+import io.quorate.modules.log.BatchCalls;
 import io.quorate.modules.log.LogCalls;
 import io.quorate.modules.log.LogTables;
-import io.quorate.simulator.scheme.MemberKeys;
-import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.modules.log.ProducerNames;
-import io.quorate.simulator.time.SeededRandom;
-import io.quorate.chain.store.TableReader;
-
-
-import io.quorate.chain.module.Operation;
 import io.quorate.modules.proto.LogV3Proto.Batch;
+import io.quorate.protocol.memory.MemoryBlockStore;
+import io.quorate.simulator.module.ClientContext;
+import io.quorate.simulator.scheme.MemberKeys;
+import io.quorate.simulator.time.SeededRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * A temporary producer that keeps several batches under way. It sends them to random nodes in a random order, and again until it sees them in the

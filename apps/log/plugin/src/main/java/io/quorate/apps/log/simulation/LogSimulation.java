@@ -1,14 +1,12 @@
 package io.quorate.apps.log.simulation;
 
-import io.quorate.protocol.types.Block;
 import io.quorate.chain.module.StateReader;
-import io.quorate.protocol.types.TransactionResult;
-
-
 import io.quorate.modules.log.LogModule;
 import io.quorate.modules.proto.LogProto.SharedLog;
+import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.ModuleSpec;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.simulator.check.BlockCheck;
 import io.quorate.simulator.module.ClientContext;
 import io.quorate.simulator.module.SimulationPlugin;

@@ -1,25 +1,23 @@
 package io.quorate.apps.log.simulation;
 
-import io.quorate.protocol.types.Block;
-import io.quorate.simulator.check.BlockCheck;
 import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
+import io.quorate.chain.module.StateReader;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.log.HashedEntry;
-import java.util.List;
 import io.quorate.modules.log.LogEntries;
 import io.quorate.modules.log.LogModule;
 import io.quorate.modules.log.LogModuleV3;
-import java.util.Map;
-import io.quorate.chain.module.StateReader;
-import io.quorate.protocol.types.TransactionResult;
-import java.util.TreeMap;
-import io.quorate.simulator.check.Violation;
-
-
-import io.quorate.chain.module.Operation;
-import io.quorate.chain.module.Result;
 import io.quorate.modules.proto.LogV3Proto;
 import io.quorate.modules.proto.LogV3Proto.Batch;
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.TransactionResult;
+import io.quorate.simulator.check.BlockCheck;
+import io.quorate.simulator.check.Violation;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Checks that the entries of each {@link BatchWriter} are in its log once and in their order, with their proofs, and that no batch fails for its order. */
 final class ProducerCheck implements BlockCheck {

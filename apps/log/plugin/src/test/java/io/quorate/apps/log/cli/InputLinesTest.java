@@ -1,12 +1,10 @@
 package io.quorate.apps.log.cli;
 
-import io.quorate.apps.log.client.BatchAppender;
-
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.apps.log.client.BatchAppender;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.ArrayList;

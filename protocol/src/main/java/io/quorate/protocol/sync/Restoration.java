@@ -113,7 +113,7 @@ public final class Restoration implements AutoCloseable {
     private void beginRecordsIfDue() {
         if (missing == 0 && records.isEmpty()) {
             records = Optional.of(layout.records(staging().state(), staging()));
-            missing = records.get().groups();
+            missing = records.orElseThrow().groups();
         }
     }
 

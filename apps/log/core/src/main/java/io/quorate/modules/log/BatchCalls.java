@@ -204,7 +204,7 @@ public final class BatchCalls {
     public static void checkContent(NewEntry entry) {
         require(entry.getEntryKey().size() <= MAX_KEY_BYTES, "an entry's key has at most " + MAX_KEY_BYTES + " bytes");
         require(entry.getHeadersCount() <= MAX_HEADERS, "an entry has at most " + MAX_HEADERS + " headers");
-        long length = entry.getData().size() + entry.getEntryKey().size();
+        long length = (long) entry.getData().size() + entry.getEntryKey().size();
         for (Header header : entry.getHeadersList()) {
             int name = Encoding.utf8(header.getName()).length;
             require(

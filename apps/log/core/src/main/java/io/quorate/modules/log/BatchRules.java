@@ -191,7 +191,7 @@ final class BatchRules {
 
     /** The number of indexes that have an entry of their own for this one. */
     static long indexes(Entry entry) {
-        return (entry.getId().isEmpty() ? 0 : 1) + (entry.getEntryKey().isEmpty() ? 0 : 1);
+        return (entry.getId().isEmpty() ? 0L : 1L) + (entry.getEntryKey().isEmpty() ? 0 : 1);
     }
 
     private void store() {

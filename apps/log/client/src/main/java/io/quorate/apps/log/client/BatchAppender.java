@@ -89,7 +89,7 @@ public final class BatchAppender {
                 return outcomes;
             } catch (RpcErrorException | IOException e) {
                 if (producer.filter(LogProducer::isTemporary).isPresent() && refusesProducer(e)) {
-                    producer.get().retire();
+                    producer.orElseThrow().retire();
                     continue;
                 }
                 // The link, a proxy or the node may be unable to take so much.

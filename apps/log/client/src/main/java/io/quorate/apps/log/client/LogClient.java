@@ -153,7 +153,7 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
                 .isEmpty()) {
             return false;
         }
-        if (index >= head.get().getOldest()
+        if (index >= head.orElseThrow().getOldest()
                 && read(log, index, 1, Duration.ZERO).entries().stream()
                         .noneMatch(entry ->
                                 entry.member().equals(member) && entry.id().equals(Optional.of(id)))) {

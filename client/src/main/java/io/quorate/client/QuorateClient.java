@@ -158,7 +158,7 @@ public record QuorateClient(RpcConnection connection) implements AutoCloseable {
 
     private CheckedRead<Submission> submitting(Transaction transaction, Duration wait) {
         ObjectNode parameters = RpcConnection.parameters()
-                .put("transaction", transaction.bytes())
+                .set("transaction", Json.parameter(transaction.bytes()))
                 .put("waitMillis", wait.toMillis());
         FailoverCall call = connection.newCall("tx.submit", parameters, wait);
         return () -> submission(transaction.id(), call.run());

@@ -223,7 +223,11 @@ class ArchitectureTest {
                 .that(rules)
                 .should(DEPENDENCIES.onlyOn(not(resideInAPackage("io.quorate.."))
                         .or(rules)
-                        .or(resideInAnyPackage("io.quorate.chain.module..", "io.quorate.protocol.types..", CRYPTO))))
+                        .or(resideInAnyPackage(
+                                "io.quorate.chain.module..",
+                                "io.quorate.chain.builtin..",
+                                "io.quorate.protocol.types..",
+                                CRYPTO))))
                 .check(CLASSES);
     }
 

@@ -41,6 +41,11 @@ public final class Json {
         return JsonNodeFactory.instance.arrayNode();
     }
 
+    /** Bytes in the parameters of a call, and nowhere else. The client writes them in a {@link JsonStyle} that the node reads. */
+    public static JsonNode parameter(byte[] bytes) {
+        return JsonNodeFactory.instance.binaryNode(bytes);
+    }
+
     public static ObjectNode of(Record record) {
         return of(record, JsonStyle.FULL);
     }

@@ -1,5 +1,6 @@
 package io.quorate.cli.bench;
 
+import io.quorate.api.json.Json;
 import io.quorate.client.RpcConnection;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -27,6 +28,6 @@ final class PutWorkload implements Supplier<ObjectNode> {
     public ObjectNode get() {
         byte[] value = new byte[valueBytes];
         random.nextBytes(value);
-        return RpcConnection.parameters().put("key", prefix + (count++ % keys)).put("valueHex", value);
+        return RpcConnection.parameters().put("key", prefix + (count++ % keys)).set("valueHex", Json.parameter(value));
     }
 }

@@ -87,8 +87,9 @@ public final class KvCommand implements CommandGroup {
                     "", () -> ifAbsent ? KvCalls.putIfAbsent(name, value) : KvCalls.put(name, value, expected));
             result = written(local.get().perform(put));
         } else {
-            ObjectNode parameters =
-                    parameters(key, expected).put("valueHex", value.toBytes()).put("ifAbsent", ifAbsent);
+            ObjectNode parameters = parameters(key, expected)
+                    .set("valueHex", Json.parameter(value.toBytes()))
+                    .put("ifAbsent", ifAbsent);
             result = client.call("kv.put", parameters, Written.class);
         }
         if (!node.printed(result, terminal)) {
@@ -152,7 +153,7 @@ public final class KvCommand implements CommandGroup {
 
     private static ObjectNode parameters(String key, Optional<Bytes> expected) {
         ObjectNode parameters = Json.object().put("key", key);
-        expected.ifPresent(value -> parameters.put("ifValueHex", value.toBytes()));
+        expected.ifPresent(value -> parameters.set("ifValueHex", Json.parameter(value.toBytes())));
         return parameters;
     }
 }

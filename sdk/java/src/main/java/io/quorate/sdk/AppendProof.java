@@ -113,7 +113,7 @@ final class AppendProof {
 
     private void proveByTransactions(Collection<Claim> claims)
             throws RpcErrorException, IOException, InterruptedException {
-        Map<TransactionId, Map<LogV3Proto.NewEntry, LogAnswers.Appended>> proven = new HashMap<>();
+        Map<TransactionId, Map<String, Sent>> proven = new HashMap<>();
         for (Claim claim : claims) {
             TransactionId id = claim.outcome().txId();
             if (id.equals(new TransactionId(Hash.ZERO))) {
@@ -123,21 +123,29 @@ final class AppendProof {
             if (!proven.containsKey(id)) {
                 proven.put(id, claimsOf(Execution.ofNode(chain, id)));
             }
-            LogAnswers.Appended sent = proven.getOrDefault(id, Map.of())
-                    .get(claim.entry().content().setId(claim.entry().id()).build());
-            if (sent == null) {
+            Sent sent = proven.getOrDefault(id, Map.of()).get(claim.entry().id());
+            if (sent == null
+                    || !sent.entry()
+                            .equals(claim.entry()
+                                    .content()
+                                    .setId(claim.entry().id())
+                                    .build())) {
                 throw new UnprovenException("the transaction that the node names is not that of this call");
             }
             require(
-                    sent.index().equals(claim.outcome().index())
-                            && sent.conflictIndex().equals(claim.outcome().conflictIndex()),
+                    sent.outcome().index().equals(claim.outcome().index())
+                            && sent.outcome()
+                                    .conflictIndex()
+                                    .equals(claim.outcome().conflictIndex()),
                     "its transaction has another result");
         }
     }
 
-    /** The entries that a transaction has sent to this log, with their outcomes. */
-    private Map<LogV3Proto.NewEntry, LogAnswers.Appended> claimsOf(Execution done) {
-        Map<LogV3Proto.NewEntry, LogAnswers.Appended> claims = new HashMap<>();
+    private record Sent(LogV3Proto.NewEntry entry, LogAnswers.Appended outcome) {}
+
+    /** The entries that a transaction has sent to this log, by their ids. */
+    private Map<String, Sent> claimsOf(Execution done) {
+        Map<String, Sent> claims = new HashMap<>();
         if (done.result() instanceof TransactionResult.Ok ok) {
             for (int at = 0; at < done.operations().size(); at++) {
                 List<LogV3Proto.NewEntry> entries =
@@ -147,7 +155,8 @@ final class AppendProof {
                         : LogAnswers.Appended.allOf(
                                 log, Execution.ofAppend(ok.results().get(at)), done.height(), ok.transaction(), true);
                 for (int position = 0; position < outcomes.size(); position++) {
-                    claims.putIfAbsent(entries.get(position), outcomes.get(position));
+                    claims.putIfAbsent(
+                            entries.get(position).getId(), new Sent(entries.get(position), outcomes.get(position)));
                 }
             }
         }

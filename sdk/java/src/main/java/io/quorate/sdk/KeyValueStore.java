@@ -95,7 +95,7 @@ public final class KeyValueStore {
         return isMet(
                 KvCalls.putIfEqual(requireKey(key), bytes, before),
                 "kv.put",
-                parameters(key, bytes).put("ifValueHex", before.toBytes()));
+                parameters(key, bytes).set("ifValueHex", Json.parameter(before.toBytes())));
     }
 
     /** Deletes a key. Returns false if it has no value. */
@@ -109,7 +109,7 @@ public final class KeyValueStore {
         return isMet(
                 KvCalls.deleteIfEqual(requireKey(key), before),
                 "kv.delete",
-                Json.object().put("key", key).put("ifValueHex", before.toBytes()));
+                Json.object().put("key", key).set("ifValueHex", Json.parameter(before.toBytes())));
     }
 
     private boolean isMet(Operation operation, String method, ObjectNode parameters) {
@@ -170,6 +170,6 @@ public final class KeyValueStore {
     }
 
     private static ObjectNode parameters(String key, Bytes value) {
-        return Json.object().put("key", key).put("valueHex", value.toBytes());
+        return Json.object().put("key", key).set("valueHex", Json.parameter(value.toBytes()));
     }
 }

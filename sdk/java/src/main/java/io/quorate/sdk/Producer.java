@@ -84,7 +84,10 @@ final class Producer {
         Signing.Executed done = signing.execute(
                 BatchCalls.openProducer(log, name, session),
                 "log.openProducer",
-                Json.object().put("log", log).put("producer", name).put("session", session.toByteArray()));
+                Json.object()
+                        .put("log", log)
+                        .put("producer", name)
+                        .set("session", Json.parameter(session.toByteArray())));
         synchronized (this) {
             // The program goes on after the last number, whichever of its failed appends that includes.
             Optional.ofNullable(lanes.get(log))

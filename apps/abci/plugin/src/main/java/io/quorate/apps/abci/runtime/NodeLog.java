@@ -55,7 +55,7 @@ record NodeLog(RpcClient node, String log, Executor executor, Executor steps, Co
         List<ObjectNode> calls = entries.stream()
                 .map(entry -> parameters()
                         .put("id", entry.id())
-                        .put("dataHex", entry.data().toByteArray()))
+                        .set("dataHex", Json.parameter(entry.data().toByteArray())))
                 .toList();
         reply(
                 node.connection()

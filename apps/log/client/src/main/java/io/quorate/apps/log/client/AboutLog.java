@@ -45,7 +45,7 @@ public record AboutLog(String log, Optional<Long> from, int limit, Optional<Byte
     public ObjectNode parameters() {
         ObjectNode parameters = Json.object().put("log", log);
         from.ifPresent(index -> parameters.put("fromIndex", index));
-        key.ifPresent(bytes -> parameters.put("entryKeyHex", bytes.toBytes()));
+        key.ifPresent(bytes -> parameters.set("entryKeyHex", Json.parameter(bytes.toBytes())));
         return parameters.put("limit", limit);
     }
 

@@ -208,7 +208,8 @@ public final class BatchAppender {
         member.ifPresent(name -> parameters.put("member", name));
         producer.ifPresent(known -> parameters.put("producer", known.name()).put("previous", previous));
         producer.filter(known -> !known.isTemporary())
-                .ifPresent(named -> parameters.put("session", named.session().toByteArray()));
+                .ifPresent(named ->
+                        parameters.set("session", Json.parameter(named.session().toByteArray())));
         ArrayNode entries = parameters.putArray("entries");
         long last = previous;
         for (NewEntry entry : batch) {

@@ -64,7 +64,7 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
     public Appended append(
             String log, Bytes data, Optional<String> id, Optional<Long> ifIndex, AppendConditions conditions)
             throws RpcErrorException, IOException, InterruptedException {
-        ObjectNode parameters = Json.object().put("log", log).put("dataHex", data.toBytes());
+        ObjectNode parameters = Json.object().put("log", log).set("dataHex", Json.parameter(data.toBytes()));
         id.ifPresent(given -> parameters.put("id", given));
         return append(parameters, ifIndex, conditions);
     }
@@ -341,7 +341,7 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
     private EntryPage ask(AboutLog about, Duration wait) throws RpcErrorException, IOException, InterruptedException {
         String log = about.log();
         ObjectNode parameters = readParameters(log, about.from(), about.limit(), wait);
-        about.key().ifPresent(key -> parameters.put("entryKeyHex", key.toBytes()));
+        about.key().ifPresent(key -> parameters.set("entryKeyHex", Json.parameter(key.toBytes())));
         // Of several nodes, the first gets only half of the call's time.
         EntryPage page = client.call("log.read", parameters, wait.multipliedBy(2), EntryPage.class);
         List<LogEntry> entries = page.entries();

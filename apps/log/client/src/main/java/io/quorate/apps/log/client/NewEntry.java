@@ -2,6 +2,7 @@ package io.quorate.apps.log.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.quorate.api.json.Json;
 import io.quorate.modules.log.BatchCalls;
 import io.quorate.modules.proto.LogV3Proto;
 import io.quorate.protocol.types.Bytes;
@@ -94,13 +95,13 @@ public record NewEntry(String id, Bytes data, Optional<Bytes> key, List<EntryHea
 
     /** Adds its data, key and headers to the parameters of a call. */
     ObjectNode addContentTo(ObjectNode json) {
-        json.put("dataHex", data.toBytes());
-        key.ifPresent(bytes -> json.put("entryKeyHex", bytes.toBytes()));
+        json.set("dataHex", Json.parameter(data.toBytes()));
+        key.ifPresent(bytes -> json.set("entryKeyHex", Json.parameter(bytes.toBytes())));
         if (!headers.isEmpty()) {
             ArrayNode all = json.putArray("headers");
             headers.forEach(header -> all.addObject()
                     .put("name", header.name())
-                    .put("valueHex", header.valueHex().toBytes()));
+                    .set("valueHex", Json.parameter(header.valueHex().toBytes())));
         }
         return json;
     }

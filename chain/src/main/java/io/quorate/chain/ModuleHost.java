@@ -10,7 +10,6 @@ import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
-import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.RejectedException;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.staking.ChainRules;
@@ -122,32 +121,27 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
      * Whether a transaction is one prepaid call of this module. It runs no code of the module, and reads only the framing.
      */
     boolean isPrepaid(Transaction transaction) {
-        if (prepaidCalls.isEmpty() || !OnlyOperation.isFor(schema.name(), transaction)) {
+        Optional<ByteString> only =
+                prepaidCalls.isEmpty() ? Optional.empty() : OnlyOperation.call(schema.name(), transaction);
+        if (only.isEmpty()) {
             return false;
         }
         try {
-            CodedInputStream call = Operation.envelope(transaction.operations().getFirst())
-                    .getCall()
-                    .newCodedInput();
+            CodedInputStream call = only.get().newCodedInput();
             int tag = call.readTag();
             return prepaidCalls.contains(WireFormat.getTagFieldNumber(tag)) && call.skipField(tag) && call.isAtEnd();
-        } catch (IOException | IllegalArgumentException malformed) {
+        } catch (IOException malformed) {
             return false;
         }
     }
 
     /** The place of a transaction that is one call of this module, and belongs to a series. */
     Optional<Application.Link> link(Transaction transaction, String member) {
-        if (!(module instanceof OrderedCalls ordered) || !OnlyOperation.isFor(schema.name(), transaction)) {
+        if (!(module instanceof OrderedCalls ordered)) {
             return Optional.empty();
         }
-        ByteString call;
-        try {
-            call = Operation.envelope(transaction.operations().getFirst()).getCall();
-        } catch (IllegalArgumentException malformed) {
-            return Optional.empty();
-        }
-        return ordered.place(call, member)
+        return OnlyOperation.call(schema.name(), transaction)
+                .flatMap(call -> ordered.place(call, member))
                 .map(place -> new Application.Link(
                         schema.name() + "/" + place.series(),
                         place.previous(),

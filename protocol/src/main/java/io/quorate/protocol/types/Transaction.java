@@ -2,6 +2,7 @@ package io.quorate.protocol.types;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.UnsafeByteOperations;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.MerkleTree;
@@ -163,10 +164,10 @@ public final class Transaction {
 
         @Override
         public byte[] get(int index) {
-            return start(index, Integer.MAX_VALUE);
+            return view(index).toByteArray();
         }
 
-        byte[] start(int index, int maxBytes) {
+        ByteString view(int index) {
             // The last byte of a length prefix is the first whose highest bit is clear.
             int lastOfPrefix = offsets[index];
             while (whole[lastOfPrefix] < 0) {
@@ -174,7 +175,7 @@ public final class Transaction {
             }
             int from = lastOfPrefix + 1;
             int end = index + 1 < offsets.length ? offsets[index + 1] - TAG_BYTES : bodyEnd;
-            return Arrays.copyOfRange(whole, from, from + Math.min(maxBytes, end - from));
+            return UnsafeByteOperations.unsafeWrap(whole, from, end - from);
         }
 
         @Override
@@ -201,7 +202,7 @@ public final class Transaction {
                             .putLong(salt.low())
                             .array()))
                     .setExpiry(expiry.millis());
-            operations.forEach(operation -> body.addOperations(ByteString.copyFrom(operation)));
+            operations.forEach(operation -> body.addOperations(UnsafeByteOperations.unsafeWrap(operation)));
             return body.build();
         }
 
@@ -217,7 +218,7 @@ public final class Transaction {
          * @throws IllegalArgumentException if a limit is exceeded
          */
         public Transaction signed(Signature signature) {
-            return fromBytes(TransactionWire.Transaction.newBuilder()
+            return owning(TransactionWire.Transaction.newBuilder()
                     .setBody(body().toByteString())
                     .setSignature(ByteString.copyFrom(signature.toBytes()))
                     .build()
@@ -297,9 +298,9 @@ public final class Transaction {
         return operations;
     }
 
-    /** Returns the first bytes of the only operation, without copying the rest; none if there are several operations, or none. */
-    public byte[] startOfOnlyOperation(int maxBytes) {
-        return operations.size() == 1 ? operations.start(0, maxBytes) : new byte[0];
+    /** The only operation, without a copy; no bytes if there are several operations, or none. */
+    public ByteString onlyOperation() {
+        return operations.size() == 1 ? operations.view(0) : ByteString.EMPTY;
     }
 
     /** The hash of the signed bytes. */

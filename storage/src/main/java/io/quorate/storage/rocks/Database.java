@@ -23,6 +23,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -74,6 +75,7 @@ public final class Database implements AutoCloseable {
 
     private static final long LOG_BYTES = 1L << 20;
     private static final int LOG_FILES = 3;
+    private static final int MAX_SPARE_BATCH_BYTES = 4 << 20;
     private static final int SCAN_BYTES = 1 << 19;
     private static final long WAL_BYTES = 128L << 20;
     private static final int FILTER_BITS = 10;
@@ -106,6 +108,10 @@ public final class Database implements AutoCloseable {
     private final Deque<AutoCloseable> natives;
     private final RocksDB rocks;
     private volatile Map<Column, ColumnFamilyHandle> columns;
+
+    /** An empty batch with its buffer. The C library would map a new one anew each time it grows, and fault in all its pages. */
+    private final AtomicReference<@Nullable WriteBatch> spareBatch = new AtomicReference<>();
+
     private final Function<Column, ColumnFamilyOptions> columnOptions;
     private final WriteOptions unsynced;
     private final WriteOptions synced;
@@ -498,7 +504,7 @@ public final class Database implements AutoCloseable {
                 open.readLock().unlock();
                 throw new IllegalStateException(CLOSED);
             }
-            batch = new WriteBatch();
+            batch = Optional.ofNullable(spareBatch.getAndSet(null)).orElseGet(WriteBatch::new);
         }
 
         public void put(Column column, byte[] key, byte[] value) {
@@ -533,7 +539,11 @@ public final class Database implements AutoCloseable {
 
         @Override
         public void close() {
-            batch.close();
+            boolean isKept = batch.getDataSize() <= MAX_SPARE_BATCH_BYTES;
+            batch.clear();
+            if (!isKept || !spareBatch.compareAndSet(null, batch)) {
+                batch.close();
+            }
             open.readLock().unlock();
         }
     }
@@ -796,6 +806,7 @@ public final class Database implements AutoCloseable {
             if (!closed) {
                 closed = true;
                 List.copyOf(views).forEach(View::release);
+                Optional.ofNullable(spareBatch.getAndSet(null)).ifPresent(WriteBatch::close);
                 release(natives);
             }
         } finally {

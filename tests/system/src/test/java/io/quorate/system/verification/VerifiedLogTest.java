@@ -97,7 +97,7 @@ class VerifiedLogTest {
             Receipt real = StoredForms.receipt(
                     HexFormat.of().parseHex(result.get("receipt").asString()));
             Receipt.Entries claim = (Receipt.Entries) real.claim();
-            if (claim.predecessors().isEmpty()) {
+            if (claim.runs().stream().noneMatch(run -> run.values().size() > 1)) {
                 return result;
             }
             Receipt forged =
@@ -108,9 +108,12 @@ class VerifiedLogTest {
 
     private void forgePredecessors(Consumer<List<byte[]>> change) {
         forge(claim -> {
-            List<byte[]> entries = new ArrayList<>(claim.predecessors());
+            Receipt.Run run = claim.runs().getFirst();
+            List<byte[]> entries = new ArrayList<>(run.values());
+            byte[] last = entries.removeLast();
             change.accept(entries);
-            return new Receipt.Entries(claim.entries(), entries);
+            entries.add(last);
+            return new Receipt.Entries(claim.entries(), List.of(), List.of(new Receipt.Run(entries, run.siblings())));
         });
     }
 
@@ -141,12 +144,12 @@ class VerifiedLogTest {
     @Test
     void anAlteredLastEntryIsCaught() {
         forge(claim -> {
-            byte[] last = claim.entries().get(1).value().orElseThrow();
+            byte[] last = claim.runs().getFirst().values().getLast();
             last[last.length - 1] = 'x';
             return claim;
         });
 
-        assertCaught("at check proof");
+        assertCaught("at check links");
     }
 
     @ParameterizedTest

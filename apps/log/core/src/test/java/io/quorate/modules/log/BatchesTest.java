@@ -12,7 +12,9 @@ import io.quorate.chain.members.Payer;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.proto.LogProto;
+import io.quorate.modules.proto.LogV3Proto.Batch;
 import io.quorate.modules.proto.LogV3Proto.NewEntry;
+import io.quorate.modules.proto.LogV3Proto.Numbering;
 import io.quorate.modules.proto.LogV3Proto.Placed;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.StorageBudget;
@@ -132,6 +134,28 @@ class BatchesTest extends Version3Chain {
         assertThat(succeed(ANNA, LogCalls.trim(LOG, 201)).getTrimmed().getCount())
                 .isEqualTo(200);
         assertThat(balance.getAsLong()).isGreaterThan(before);
+    }
+
+    @Test
+    void theDefaultsCarryAMillionLoneAppendsADayForAYear() {
+        chain = new MemberChain(chain.genesis().withStorageBudget(new StorageBudget(1 << 20, DAY)), MODULES);
+        Numbering.Builder first = Numbering.newBuilder()
+                .setProducer(ProducerNames.temporary(chain.time().millis(), new byte[12]))
+                .setLast(1);
+
+        succeed(
+                ANNA,
+                BatchCalls.batch(Batch.newBuilder()
+                        .setLog(LOG)
+                        .setNumbering(first)
+                        .addEntries(entry("x".repeat(300)))
+                        .build()));
+
+        long spent = (1 << 20) - chain.ledger().balances(chain.state()).at(Payer.general("anna"), chain.time());
+        assertThat(spent).isBetween(300L, 300L + 2_200).isLessThan(StorageBudget.DEFAULT.bytes() / 1_000_000);
+        assertThat(usage("anna").getBytes())
+                .isLessThan(300 + 160)
+                .isLessThan(settings().getMaxBytes() / 365_000_000);
     }
 
     @Test

@@ -65,7 +65,7 @@ async function checkData(page) {
   await inspect(page, 'append');
   await page.goBack();
   await entry(page, 7).locator('a[href^="#block/"]').click();
-  await untilSays(page, '#block', 'log.append');
+  await untilSays(page, '#block', 'log.batch');
 }
 
 async function checkPaging(page) {

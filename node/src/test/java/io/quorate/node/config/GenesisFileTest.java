@@ -50,9 +50,10 @@ class GenesisFileTest extends GenesisFileFixture {
 
         assertThat(parse(LOCAL).storageBudget().isUnlimited()).isTrue();
         assertThat(silent).isNotEqualTo(production);
-        assertThat(parse(silent)).isEqualTo(parse(production));
+        assertThat(parse(production).storageBudget()).isEqualTo(StorageBudget.DEFAULT);
+        assertThat(parse(silent)).isEqualTo(parse(production.replace("4294967296,", "1073741824,")));
         assertThat(parse(silent).storageBudget()).isEqualTo(new StorageBudget(1L << 30, Duration.ofDays(1)));
-        assertThat(parse(production.replace("1073741824,", "1073741825,")).chain())
+        assertThat(parse(production.replace("4294967296,", "4294967297,")).chain())
                 .isNotEqualTo(parse(production).chain());
     }
 

@@ -394,7 +394,7 @@ class RestorationTest {
 
     @Test
     void aSnapshotFileOfAnotherFormatIsRefused() throws IOException {
-        for (String mark : List.of("quorate snapshot 1", "quorate snapshot 2", "quorate snapshot file 2")) {
+        for (String mark : List.of("quorate snapshot 1", "quorate snapshot 2", "quorate snapshot file 3")) {
             Path file = Files.writeString(directory.resolve("snapshot"), mark + "\n" + "\0".repeat(64));
             try (BasePath base = BasePath.open(directory.resolve("base"))) {
                 assertThatThrownBy(() -> restore(file, base))

@@ -78,7 +78,7 @@ class LaterModuleTest {
             CommandResult early = run(
                     "log append l entry --json --rpc " + cluster.node("alice").rpcUrl());
             assertThat(early.status()).isNotZero();
-            assertThat(early.out() + early.err()).contains("NO_LOG_MODULE", "--built-in log=2");
+            assertThat(early.out() + early.err()).contains("NO_LOG_MODULE", "--built-in log=3");
 
             GovernanceProto.Action.Builder action = GovernanceProto.Action.newBuilder();
             action.getScheduleUpgradeBuilder()

@@ -48,11 +48,13 @@ public final class InstanceKeys {
     private final Map<String, Signer> latest = new ConcurrentHashMap<>();
 
     private final AtomicInteger stored;
-    /**
-     * Locks striped by the name of the instance or file: decrypting a key file is slow and should not block the keys of
-     * other instances.
-     */
-    private final List<Object> locks = Stream.generate(Object::new).limit(LOCKS).toList();
+    /** Striped by the name of the file: decrypting one is slow, and should not block the keys of other instances. */
+    private final List<Object> reading =
+            Stream.generate(Object::new).limit(LOCKS).toList();
+
+    /** Striped by the name of the instance. */
+    private final List<Object> creating =
+            Stream.generate(Object::new).limit(LOCKS).toList();
 
     /**
      * Uses a keystore that contains only instance keys, and the operator keys of adopted members.
@@ -134,7 +136,7 @@ public final class InstanceKeys {
      * @throws KeystoreException if the file cannot be written
      */
     Optional<Signer> unregistered(String instance, Predicate<PublicKey> isUnknown) {
-        synchronized (lockOf(instance)) {
+        synchronized (lockOf(creating, instance)) {
             Optional<Signer> key = Optional.ofNullable(latest.get(instance))
                     .filter(signer -> isUnknown.test(signer.publicKey()))
                     .or(() -> create(instance));
@@ -144,7 +146,7 @@ public final class InstanceKeys {
     }
 
     private Optional<Signer> read(String file) {
-        synchronized (lockOf(file)) {
+        synchronized (lockOf(reading, file)) {
             Optional<Signer> known = Optional.ofNullable(loaded.get(file));
             if (known.isPresent()) {
                 return known;
@@ -155,7 +157,7 @@ public final class InstanceKeys {
         }
     }
 
-    private Object lockOf(String name) {
+    private static Object lockOf(List<Object> locks, String name) {
         return locks.get(Math.floorMod(name.hashCode(), LOCKS));
     }
 

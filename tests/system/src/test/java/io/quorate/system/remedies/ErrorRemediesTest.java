@@ -299,6 +299,8 @@ class ErrorRemediesTest {
     @Test
     void aReceiptAndAnExportVerifyOnceTheyBeginAtTheTrustedBlock() {
         String trusted = " --trusted " + found(one.succeed("status"), "trusted +(\\S+)");
+        // A proof as of the trusted block itself would verify without beginning there.
+        one.succeed("log append @orders later");
         Map.of("receipt", " --log @orders --from 1 --out ", "log export", " @orders --out ")
                 .forEach((command, what) -> {
                     Path file = one.file(command.replace(' ', '-'));

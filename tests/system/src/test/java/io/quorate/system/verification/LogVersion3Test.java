@@ -20,6 +20,7 @@ import io.quorate.sdk.ProvenEntry;
 import io.quorate.sdk.Quorate;
 import io.quorate.sdk.QuorateException;
 import io.quorate.system.support.Rpc;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -84,6 +85,24 @@ class LogVersion3Test {
             assertThat(withKey.log(LOG).find("alice", unnamed.id())).contains(3L);
             assertThat(withKey.log(LOG).append(event(4)).join().index()).isEqualTo(4);
         }
+    }
+
+    @Test
+    void theCommandsTakeKeysAndHeadersAndExportAPart() throws Exception {
+        cluster = InProcessCluster.in(directory).developmentChain("dev").start();
+        String node = " --rpc " + cluster.node("alice").rpcUrl();
+        Path lines = Files.writeString(directory.resolve("lines"), "a\nb\nc\n");
+        succeed("log append " + LOG + " --lines --data-file " + lines + node);
+        succeed("log append " + LOG + " d --entry-key k --header type=a=b" + node);
+        succeed("log append " + LOG + " e" + node);
+
+        assertThat(succeed("log read " + LOG + " --entry-key k --chain dev --json" + node))
+                .hasLineCount(1)
+                .contains("\"index\":4", "\"name\":\"type\",\"value\":\"a=b\"");
+        String verify = "verify " + directory.resolve("part") + " --chain dev --log " + LOG;
+        succeed("log export " + LOG + " --from 2 --to 4 --out " + directory.resolve("part") + node);
+        assertThat(succeed(verify + " --from 2 --to 4")).contains("proven: entries 2 to 4", "a part");
+        assertThat(CommandResult.of(verify.split(" ")).out()).contains("REFUSED");
     }
 
     @Test

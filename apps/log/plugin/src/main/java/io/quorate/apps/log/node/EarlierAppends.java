@@ -55,7 +55,7 @@ final class EarlierAppends {
                         }
                         if (use.isPresent()
                                 ? use.get().index() >= stored.head().getOldest()
-                                : hasUsedNumber(state, name, entry)) {
+                                : stored.head().hasTree() && hasUsedNumber(state, name, entry)) {
                             return at;
                         }
                     }

@@ -178,8 +178,7 @@ class LogCommandsTest {
                         "BUDGET_EXHAUSTED",
                         "has deleted 500 entries of alice/long, which now begins at index 501: repeat");
         assertThat(part.out()).containsIgnoringWhitespaces("\"count\":500", "\"oldest\":501", "\"more\":true");
-        assertThat(losing("log.trim", "log trim long --before 502"))
-                .contains("its last transaction may delete up to 500");
+        assertThat(losing("log.trim", "log trim long --before 502")).contains("its last transaction may delete some");
         assertThat(run(0, "log trim long --before 1250")).startsWith("deleted 748 entries");
 
         assertThat(run(0, "log read alice/long CHAIN")).isEqualTo("x\n");
@@ -269,7 +268,7 @@ class LogCommandsTest {
         String append = "log append " + log + " " + options;
 
         Matcher advice =
-                Pattern.compile("repeat the command with (--id [\\w-]+)").matcher(losing(method, append));
+                Pattern.compile("repeat the command with (--id [\\w:-]+)").matcher(losing(method, append));
 
         assertThat(advice.find()).isTrue();
         JsonNode repeated = entry(append + " --json " + advice.group(1));
@@ -638,7 +637,7 @@ class LogCommandsTest {
             2 | log share @shared --attested --skip-member alice --alice | at least one member
             2 | log append bad                          | either DATA
             2 | log append bad x --if-index 0           | at least 1
-            2 | log append bad x --id=                  | an id has 1 to 64 bytes
+            2 | log append bad x --id=                  | an id has 1 to 256 bytes
             2 | log read bad CHAIN                      | MEMBER/NAME
             2 | log read bad --index 1 --from 1         | cannot be combined
             1 | log read bad --index 1                  | has no entries

@@ -6,7 +6,7 @@ import io.quorate.api.application.Applications;
 import io.quorate.chain.module.Operation;
 import io.quorate.modules.log.LogModule;
 import io.quorate.modules.log.LogNames;
-import io.quorate.modules.proto.LogV2Proto;
+import io.quorate.modules.proto.LogV3Proto;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.simulator.Simulation;
@@ -50,7 +50,7 @@ class LogWorkloadTest {
             for (int at = 0; at < commit.results().size(); at++) {
                 List<byte[]> operations = commit.block().transactions().get(at).operations();
                 if (!operations.isEmpty() && Operation.isFor(LogModule.NAME, operations.get(0))) {
-                    LogV2Proto.Call call = (LogV2Proto.Call)
+                    LogV3Proto.Call call = (LogV3Proto.Call)
                             SETUP.builtIn().operation(operations.get(0)).call();
                     String log = call.hasAppend()
                             ? call.getAppend().getLog()

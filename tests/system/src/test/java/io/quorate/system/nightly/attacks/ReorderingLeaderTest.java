@@ -99,12 +99,19 @@ class ReorderingLeaderTest {
     @Test
     void entriesArriveOnceAndInOrder(@TempDir Path directory) throws Exception {
         try (InProcessCluster cluster = InProcessCluster.in(directory)
-                        .validators("bob", "charlie")
-                        .absentValidator(TestMember.of("alice"), 100)
-                        .absentValidator(TestMember.of("dave"), 100)
-                        .genesis(json -> json.put("delta", "250ms"))
-                        .start();
-                MemberProcess alice = new MemberProcess(cluster, "alice");
+                .validators("bob", "charlie")
+                .absentValidator(TestMember.of("alice"), 100)
+                .absentValidator(TestMember.of("dave"), 100)
+                .genesis(json -> json.put("delta", "250ms"))
+                .prepare()) {
+            cluster.start("bob");
+            cluster.start("charlie");
+            attack(cluster);
+        }
+    }
+
+    private static void attack(InProcessCluster cluster) throws Exception {
+        try (MemberProcess alice = new MemberProcess(cluster, "alice");
                 HostileReplica replica = new HostileReplica(
                         cluster,
                         "dave",
@@ -114,6 +121,7 @@ class ReorderingLeaderTest {
                     new Reordering(replica, cluster.keys("dave").consensus().signer());
             replica.start(dave);
             alice.start();
+            alice.client().awaitHeight(1);
             int count = 0;
             try (Quorate quorate = Quorate.builder()
                     .urls(alice.client().url().toString())

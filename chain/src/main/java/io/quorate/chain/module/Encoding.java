@@ -100,13 +100,12 @@ public final class Encoding {
      * @throws IllegalArgumentException if it has an unpaired surrogate
      */
     public static byte[] utf8(String text) {
-        // getBytes would replace it silently, and a strict encoder is much slower.
-        for (int at = 0; at < text.length(); at++) {
-            if (Character.isSurrogate(text.charAt(at)) && Character.isBmpCodePoint(text.codePointAt(at++))) {
-                throw new IllegalArgumentException("a string has an unpaired surrogate, which UTF-8 cannot encode");
-            }
+        // getBytes replaces it silently, and a strict encoder is much slower.
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        if (!new String(bytes, StandardCharsets.UTF_8).equals(text)) {
+            throw new IllegalArgumentException("a string has an unpaired surrogate, which UTF-8 cannot encode");
         }
-        return text.getBytes(StandardCharsets.UTF_8);
+        return bytes;
     }
 
     @SuppressWarnings("unchecked") // a message's parser makes messages of its type

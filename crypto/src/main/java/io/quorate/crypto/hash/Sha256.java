@@ -4,6 +4,7 @@ import io.quorate.crypto.provider.CorrettoProvider;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.security.DigestException;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
@@ -32,6 +33,15 @@ public final class Sha256 {
         for (byte[] part : parts) {
             digest.update(part);
         }
+        return Hash.wrap(digest.digest());
+    }
+
+    /** Hashes a tag and all that a buffer has left. */
+    public static Hash hash(byte[] tag, ByteBuffer content) {
+        MessageDigest digest = DIGEST.get();
+        digest.reset();
+        digest.update(tag);
+        digest.update(content);
         return Hash.wrap(digest.digest());
     }
 

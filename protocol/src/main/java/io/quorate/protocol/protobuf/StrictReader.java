@@ -5,7 +5,6 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
 
@@ -48,8 +47,13 @@ public final class StrictReader<M extends Message> {
      * @throws IllegalArgumentException with the reason, if the bytes are refused
      */
     public M read(byte[] bytes) {
-        M message = readInAnyOrder(UnsafeByteOperations.unsafeWrap(bytes));
-        if (!Arrays.equals(message.toByteArray(), bytes)) {
+        return read(UnsafeByteOperations.unsafeWrap(bytes));
+    }
+
+    /** Does the same for the content of a Protobuf field. */
+    public M read(ByteString bytes) {
+        M message = readInAnyOrder(bytes);
+        if (!Comparison.isEncodingOf(message, bytes)) {
             throw notCanonical();
         }
         return message;

@@ -83,11 +83,10 @@ public final class Transaction {
     private Transaction(byte[] bytes) {
         this.bytes = bytes;
         TransactionWire.Transaction whole = WHOLE.read(bytes);
-        byte[] encodedBody = whole.getBody().toByteArray();
-        TransactionBody body = BODY.read(encodedBody);
+        TransactionBody body = BODY.read(whole.getBody());
         // The encoding is canonical, so the position of each field follows from the lengths.
         bodyEnd = CodedOutputStream.computeBytesSize(TransactionWire.Transaction.BODY_FIELD_NUMBER, whole.getBody());
-        bodyStart = bodyEnd - encodedBody.length;
+        bodyStart = bodyEnd - whole.getBody().size();
         signatureBytes = whole.getSignature().size();
 
         chain = new ChainId(Hash.of(body.getChainId().toByteArray()));
@@ -102,7 +101,7 @@ public final class Transaction {
             throw tooLong(bytes, MAX_BYTES);
         }
         sender = key.address();
-        id = new TransactionId(Sha256.hash(ID_DOMAIN, encodedBody));
+        id = new TransactionId(Sha256.hash(ID_DOMAIN, ByteBuffer.wrap(bytes, bodyStart, bodyEnd - bodyStart)));
     }
 
     /**

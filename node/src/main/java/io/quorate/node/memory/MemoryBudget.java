@@ -136,9 +136,15 @@ public record MemoryBudget(long total) {
         if (given.stream().anyMatch(option -> option.startsWith("-Xmx") || option.startsWith("-XX:MaxHeapSize"))) {
             return List.of(direct);
         }
-        // An idle node uses all of its young generation in turn. This size costs a busy one about 2 % of its time.
+        // An idle node uses all of its young generation in turn, so that grows only with the old one, as it does under
+        // large writes.
         long young = Math.min(48L << 20, heap() / 5);
-        return List.of(direct, "-Xmx" + mebibytes(heap()), "-Xmn" + mebibytes(young));
+        return List.of(
+                direct,
+                "-Xmx" + mebibytes(heap()),
+                "-XX:NewSize=" + mebibytes(young),
+                "-XX:MaxNewSize=" + mebibytes(Math.clamp(heap() / 8, young, 192L << 20)),
+                "-XX:NewRatio=1");
     }
 
     private static String mebibytes(long bytes) {

@@ -42,7 +42,12 @@ class MemoryBudgetTest {
         assertThat(MemoryBudget.MINIMUM.describe(172_000_000))
                 .isEqualTo("512 MB: heap 175, store 85, network 40, Java itself 210");
         assertThat(MemoryBudget.MINIMUM.javaOptions(List.of()))
-                .containsExactly("-XX:MaxDirectMemorySize=488m", "-Xmx167m", "-Xmn33m");
+                .containsExactly(
+                        "-XX:MaxDirectMemorySize=488m",
+                        "-Xmx167m",
+                        "-XX:NewSize=33m",
+                        "-XX:MaxNewSize=33m",
+                        "-XX:NewRatio=1");
     }
 
     @Test

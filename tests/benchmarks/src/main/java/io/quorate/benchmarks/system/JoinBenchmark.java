@@ -10,15 +10,12 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -31,7 +28,6 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         header = "Measure how long a new node takes to start from a snapshot.")
 public final class JoinBenchmark implements Callable<Integer> {
-    private static final Duration POLL = Duration.ofMillis(100);
 
     @Option(names = "--keys", paramLabel = "N", defaultValue = "1000000", description = "Default: ${DEFAULT-VALUE}.")
     private long keys;
@@ -64,21 +60,7 @@ public final class JoinBenchmark implements Callable<Integer> {
     private Path build = Path.of("");
 
     public static void main(String[] arguments) {
-        Thread main = Thread.currentThread();
-        CompletableFuture<Integer> status = new CompletableFuture<>();
-        // After a signal, the measurement ends its nodes and deletes its files.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            main.interrupt();
-            status.join();
-        }));
-        try {
-            status.complete(new CommandLine(new JoinBenchmark())
-                    .setOverwrittenOptionsAllowed(true)
-                    .execute(arguments));
-        } finally {
-            status.complete(1);
-        }
-        System.exit(status.join());
+        LaunchedNode.runCommand(new JoinBenchmark(), arguments);
     }
 
     @Override
@@ -139,24 +121,20 @@ public final class JoinBenchmark implements Callable<Integer> {
 
     private String measure(List<ValidatorHome> serving, ValidatorHome joining)
             throws IOException, InterruptedException {
-        List<Launched> started = new ArrayList<>();
+        List<LaunchedNode> started = new ArrayList<>();
         try {
             for (ValidatorHome home : serving) {
                 started.add(launch(home, "--peers=open", "--snapshot-interval=1"));
             }
-            for (Launched server : started) {
+            for (LaunchedNode server : started) {
                 server.awaitService();
             }
             double before = cpuSeconds(started);
             long start = System.nanoTime();
-            try (Launched joiner = launch(joining, "--sync=snapshot")) {
+            try (LaunchedNode joiner = launch(joining, "--sync=snapshot")) {
                 long anonymous = joiner.awaitService();
                 double seconds = (System.nanoTime() - start) / 1e9;
-                String log = Files.readString(joiner.log());
-                System.err.print(log);
-                if (!log.contains("the database now begins with the snapshot")) {
-                    throw new IllegalStateException("the new node has started without a snapshot");
-                }
+                joiner.requireSnapshot();
                 return String.format(
                         Locale.ROOT,
                         "| %,d | %.1f | %,.0f | %.1f | %.1f | %d |",
@@ -168,47 +146,19 @@ public final class JoinBenchmark implements Callable<Integer> {
                         anonymous);
             }
         } finally {
-            started.forEach(Launched::close);
+            started.forEach(LaunchedNode::close);
         }
     }
 
-    private static double cpuSeconds(List<Launched> nodes) throws IOException {
+    private static double cpuSeconds(List<LaunchedNode> nodes) throws IOException {
         double sum = 0;
-        for (Launched node : nodes) {
-            sum += ProcessUsage.cpuWithChildren(node.process().pid()).toMillis() / 1e3;
+        for (LaunchedNode node : nodes) {
+            sum += node.cpuSeconds();
         }
         return sum;
     }
 
-    private Launched launch(ValidatorHome home, String... options) throws IOException {
-        Path log = home.directory().resolve("log");
-        ProcessBuilder builder = new ProcessBuilder(
-                build.resolve("scripts/quorate").toString(),
-                "--config",
-                home.settings().toString());
-        builder.command().addAll(List.of(options));
-        return new Launched(
-                builder.redirectErrorStream(true).redirectOutput(log.toFile()).start(), log);
-    }
-
-    private record Launched(Process process, Path log) implements AutoCloseable {
-        /** Waits until the node serves calls, and returns the peak of its anonymous memory until then, in MB. */
-        long awaitService() throws IOException, InterruptedException {
-            long peak = 0;
-            while (!Files.readString(log).contains("serving RPC on")) {
-                if (!process.isAlive()) {
-                    throw new IllegalStateException("a node has ended:\n" + Files.readString(log));
-                }
-                peak = Math.max(peak, ProcessUsage.status(process.pid(), "RssAnon") * 1024 / 1_000_000);
-                Thread.sleep(POLL.toMillis());
-            }
-            return peak;
-        }
-
-        @Override
-        public void close() {
-            process.destroy();
-            process.onExit().join();
-        }
+    private LaunchedNode launch(ValidatorHome home, String... options) throws IOException {
+        return LaunchedNode.start(build, home.settings(), options);
     }
 }

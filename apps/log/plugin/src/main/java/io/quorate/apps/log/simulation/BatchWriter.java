@@ -70,7 +70,7 @@ final class BatchWriter {
                 .boxed()
                 .toList());
         while (!open.isEmpty()) {
-            send(batch(open.remove(random.below(open.size()))));
+            send(batch(open.remove(/* index */ random.below(open.size()))));
         }
         if (done > 0 && random.happens(0.3)) {
             send(random.happens(0.5) ? batch(done - 1) : LogCalls.trim(log, random.between(1, newest / 2 + 1)));

@@ -2,6 +2,7 @@ package io.quorate.client;
 
 import io.quorate.api.application.ApplicationLibrary;
 import io.quorate.api.application.Applications;
+import io.quorate.api.application.Screening;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.MethodKind;
 import java.io.IOException;
@@ -36,6 +37,8 @@ final class FailoverCall {
 
     /** Whether the chain executes this write at most once for each member, and there is another node to repeat it at. */
     private final boolean isOncePerMember;
+
+    private final Optional<Screening> screening;
 
     /** The member that may have signed the write already. */
     private Optional<String> signedBy = Optional.empty();
@@ -93,6 +96,11 @@ final class FailoverCall {
         this.isOncePerMember = kind == MethodKind.SIGNED_WRITE
                 && session.urls().size() > 1
                 && Applications.libraries().stream().anyMatch(library -> library.isOncePerMember(method, parameters));
+        this.screening = Applications.libraries().stream()
+                .flatMap(library -> library.screening(method, parameters).stream())
+                .findFirst()
+                // A former reader may still search what it could read, at the one node that it has named.
+                .filter(_ -> kind.isWrite() || session.urls().size() > 1);
         this.deadline = System.nanoTime() + limit.toNanos();
         // Nodes that lag are awaited for half of the timeout, so that the last attempt has time to get its answer.
         this.retries = new RetryPolicy(limit.dividedBy(2));
@@ -257,6 +265,10 @@ final class FailoverCall {
         if (signedBy.isPresent() && !signedBy.equals(session.memberOf(node))) {
             return Optional.empty();
         }
+        if (screening.isPresent()
+                && !session.hasJustPassed(node, screening.get().parameters())) {
+            screen(node, screening.get(), end);
+        }
         if (!last && needsProbe(node)) {
             var _ = exchange(node, PROBE, List.of(withReadOptions(Json.object(), Consistency.BOUNDED)), end);
         }
@@ -276,6 +288,26 @@ final class FailoverCall {
             session.finalizedAt(node);
         }
         return accept(new Reply(node, result));
+    }
+
+    private void screen(HttpEndpoint node, Screening check, long end)
+            throws RpcErrorException, IOException, InterruptedException {
+        JsonNode answer = exchange(
+                node,
+                check.method(),
+                List.of(withReadOptions(
+                        check.parameters(), consistency == Consistency.STALE ? consistency : Consistency.BOUNDED)),
+                end);
+        Optional<Screening.Refusal> refusal = check.judge().apply(answer);
+        if (refusal.isPresent()) {
+            RpcErrorException error = new RpcErrorException(
+                    refusal.get().error().number(),
+                    refusal.get().message(),
+                    Json.object().put("code", refusal.get().code()));
+            session.failedAt(node, error);
+            throw error;
+        }
+        session.passed(node, check.parameters());
     }
 
     private JsonNode exchange(HttpEndpoint node, String name, List<ObjectNode> calls, long end)

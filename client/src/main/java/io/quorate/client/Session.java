@@ -15,14 +15,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** The nodes of a client, the one that it prefers, and the heights that its reads must include. Thread-safe. */
 final class Session {
-    /** How long a node counts as up to date after its answer to a submission has shown that blocks become final there. */
+    /** How long a node counts as up to date after its answer to a submission has shown that blocks become final there, and how long a screening holds. */
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final List<HttpEndpoint> endpoints;
     private final Map<HttpEndpoint, Long> lastFinalized = new ConcurrentHashMap<>();
+    private final Map<Screened, Long> lastPassed = new ConcurrentHashMap<>();
     private final Map<HttpEndpoint, String> members = new ConcurrentHashMap<>();
     private final Map<Exception, URI> origins = Collections.synchronizedMap(new WeakHashMap<>());
     private final Set<HttpEndpoint> withoutBase64 = ConcurrentHashMap.newKeySet();
@@ -41,6 +44,8 @@ final class Session {
 
     /** The chain of the genesis against which the connection's reads are verified. */
     private Optional<ChainId> verifiedChain = Optional.empty();
+
+    private record Screened(HttpEndpoint node, JsonNode question) {}
 
     /** @param nanos a monotonic clock */
     Session(List<RpcConnection.Node> nodes, LongSupplier nanos) {
@@ -109,8 +114,21 @@ final class Session {
     }
 
     boolean hasJustFinalized(HttpEndpoint node) {
-        Long last = lastFinalized.get(node);
-        return last != null && nanos.getAsLong() - last < FRESH_NANOS;
+        return isFresh(lastFinalized.get(node));
+    }
+
+    /** Notes that a node has passed the screening with these parameters. */
+    void passed(HttpEndpoint node, JsonNode question) {
+        lastPassed.values().removeIf(time -> !isFresh(time));
+        lastPassed.put(new Screened(node, question), nanos.getAsLong());
+    }
+
+    boolean hasJustPassed(HttpEndpoint node, JsonNode question) {
+        return isFresh(lastPassed.get(new Screened(node, question)));
+    }
+
+    private boolean isFresh(@Nullable Long time) {
+        return time != null && nanos.getAsLong() - time < FRESH_NANOS;
     }
 
     /** The height that the application has demanded. Unlike the word of a node, it is never dropped. */

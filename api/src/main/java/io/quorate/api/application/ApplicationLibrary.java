@@ -96,4 +96,19 @@ public interface ApplicationLibrary {
     default Optional<String> warnOfPrefix(String prefix, List<String> otherMembers) {
         return Optional.empty();
     }
+
+    /** What the Java client asks a node before it sends a call whose parameters only some nodes may see. */
+    default Optional<Screening> screening(String method, JsonNode parameters) {
+        return Optional.empty();
+    }
+
+    /** The log that a row of a table, given as {@code module/table}, belongs to. A token for that log may have the row proven. */
+    default Optional<String> logOfRow(String table, String key) {
+        return Optional.empty();
+    }
+
+    /** The log that an encoded operation writes. A token for that log may have its transaction proven. */
+    default Optional<String> logOfOperation(byte[] operation) {
+        return Optional.empty();
+    }
 }

@@ -81,6 +81,11 @@ public final class ReceiptEntries implements EntryNames {
         return OF_APPLICATIONS.stream().anyMatch(kinds -> kinds.commitsTo(entry, run));
     }
 
+    @Override
+    public boolean opens(Receipt.Entry entry, Receipt.Run run) {
+        return OF_APPLICATIONS.stream().anyMatch(kinds -> kinds.opens(entry, run));
+    }
+
     /**
      * The claim of an entry of a state, or of its absence, with all its parts.
      *

@@ -39,7 +39,8 @@ public enum ErrorCode {
     OVERLOADED(-32005, "the node is overloaded, or the response is too long; retry later, or ask for less"),
     /** This node's keystore has no key for the instance. Register it here, or vote where it was registered. */
     NO_INSTANCE_KEY(
-            -32006, "this node has no key for the instance; data.code is NOT_REGISTERED, NOT_OWNER or OTHER_MEMBER"),
+            -32006,
+            "this node has no key for the instance or the private log; data.code is NOT_REGISTERED, NOT_OWNER, OTHER_MEMBER, NOT_A_READER or NO_READER_KEY"),
     /** The caller lacks the method's scope; {@code data.scope} names it. */
     PERMISSION_DENIED(-32007, "permission denied: the caller needs a token with the scope in data.scope"),
     /** A ballot may not be revealed yet; {@code data.waitMillis} is the remaining time. */

@@ -14,13 +14,15 @@ const ENTRIES = 20;
 const MAX_KEY_BYTES = 1024;
 const SHOWN_KEY_LENGTH = 100;
 const SEARCHED_LOGS = 10_000;
-const NAME = String.raw`((?:@|[\w.-]{1,64}/)[\w.-]{1,64})`;
+const NAME = String.raw`((?:@|[\w.-]{1,64}/\+?)[\w.-]{1,64})`;
 
 /** The entries that were shown last, oldest first. They never change, so a refresh fetches only the others. */
 let known = { log: "", entries: [] };
 /** The same for the entries with a key. `next` is where the search goes on. */
 let selected = { address: "", entries: [], next: undefined };
 let genesis;
+
+const isPrivate = (log) => log.includes("/+");
 
 /** What the address names, if it is one of these pages. */
 function route() {
@@ -29,13 +31,16 @@ function route() {
   if (list !== null) return { page: "logs", link, title: "Logs", after: list[1] };
   const [, selectedLog, key, from] =
     location.hash.match(String.raw`^#log/${NAME}\?key=((?:[0-9a-f]{2})+)(?:&from=([1-9]\d{0,14}))?$`) ?? [];
-  if (key) return { page: "log", link, title: `Log ${selectedLog}`, log: selectedLog, key, from: Number(from ?? 1) };
+  if (key && !isPrivate(selectedLog)) return { page: "log", link, title: `Log ${selectedLog}`, log: selectedLog, key, from: Number(from ?? 1) };
   const [, log, name, index] =
     location.hash.match(String.raw`^#log/${NAME}(?:\?(from|last|transaction)=([1-9]\d{0,14}))?$`) ?? [];
   return log && { page: "log", link, title: `Log ${log}`, log, ...(name && { [name]: Number(index) }) };
 }
 
 const ask = (method, params) => connection.find(method, { ...params, consistency: "stale" });
+
+/** A page is seen by whoever passes the screen, so it never asks for the plain text of a private log. */
+const askEntries = (params) => ask("log.read", isPrivate(params.log) ? { ...params, disclose: false } : params);
 
 async function build(wanted) {
   return { sections: [await builderOf(wanted)(wanted)] };
@@ -64,9 +69,12 @@ async function logList({ title, after }) {
   return part;
 }
 
-function logRow({ log, members, oldest, newest, retentionMillis, expire }) {
+function logRow({ log, members, readers, oldest, newest, retentionMillis, expire }) {
   return tableRow([
-    wrapping(link(`#log/${log}`, log)),
+    wrapping(
+      link(`#log/${log}`, log),
+      readers ? html("span", { class: "quiet" }, " private, read by ", ...memberLinks(readers)) : "",
+    ),
     wrapping(...(members.length === 0 ? ["nobody"] : memberLinks(members))),
     whole(newest - oldest + 1),
     retention(log, retentionMillis) + (expire ? ", then deleted" : ""),
@@ -80,7 +88,7 @@ function retention(log, millis) {
 
 /** With `from`, the entries from that index on, oldest first. Otherwise those up to `last` or the end, newest first. */
 async function entryList({ title, log, from, last }) {
-  const bounds = await ask("log.read", { log, from: Number.MAX_SAFE_INTEGER });
+  const bounds = await askEntries({ log, from: Number.MAX_SAFE_INTEGER });
   if (bounds.missing) return refusal(title, bounds);
   const { oldest, newest } = bounds;
   const ascends = from !== undefined;
@@ -99,6 +107,9 @@ async function entryList({ title, log, from, last }) {
   return section(
     title,
     html("p", { id: "log-note" }, size(bounds) + outside(bounds, from ?? last)),
+    isPrivate(log)
+      ? note("This log is private, so its entries are encrypted. A reader gets them with ", code(`quorate log read ${log}`), ".")
+      : "",
     html(
       "div",
       { class: "pager" },
@@ -106,7 +117,7 @@ async function entryList({ title, log, from, last }) {
       link(address, "From the newest"),
       ascends ? older : newer,
       indexForm(address),
-      keyForm(address),
+      isPrivate(log) ? "" : keyForm(address),
     ),
     html("ol", { id: "log-entries", "aria-label": `Entries, ${ascends ? "oldest" : "newest"} first` }, ...items),
     html("div", { class: "pager" }, ascends ? newer : older),
@@ -116,7 +127,7 @@ async function entryList({ title, log, from, last }) {
 
 /** The entries whose key is `key` in hexadecimal, from the index `from` on, oldest first. */
 async function entriesWithKey({ title, log, key, from }) {
-  const bounds = await ask("log.read", { log, from: Number.MAX_SAFE_INTEGER });
+  const bounds = await askEntries({ log, from: Number.MAX_SAFE_INTEGER });
   if (bounds.missing) return refusal(title, bounds);
   const found = await select(log, key, from, bounds);
   genesis ??= await connection.find("chain.block", { height: 0, limit: 0 });
@@ -156,7 +167,7 @@ async function select(log, key, from, { oldest, newest }) {
   const entries = earlier.entries.filter(({ index }) => index >= oldest);
   let next = Math.max(earlier.next, oldest);
   while (entries.length <= ENTRIES && next <= newest) {
-    const page = await ask("log.read", { log, from: next, entryKeyHex: key, limit: ENTRIES + 1 - entries.length });
+    const page = await askEntries({ log, from: next, entryKeyHex: key, limit: ENTRIES + 1 - entries.length });
     if (page.missing || page.next <= next) break; // they have just been deleted
     entries.push(...page.entries);
     next = page.next;
@@ -180,7 +191,7 @@ async function read(log, first, end) {
   const entries = kept.filter(({ index }) => index >= first && index <= end);
   // Large entries take several answers.
   for (let from = first + entries.length; from <= end; from = first + entries.length) {
-    const page = await ask("log.read", { log, from, limit: end - from + 1 });
+    const page = await askEntries({ log, from, limit: end - from + 1 });
     if (page.missing || page.entries.length === 0) break; // they have just been deleted
     entries.push(...page.entries);
   }
@@ -252,9 +263,14 @@ function headerList(headers) {
   return html("dl", { class: "fields foreign", "aria-label": "Headers" }, ...rows);
 }
 
+function formOf({ sealed, data }) {
+  if (sealed) return ", encrypted";
+  return data === undefined ? ", in hexadecimal" : "";
+}
+
 function entryItem(log, entry) {
   const { index, member, height, timeMillis, id, data, dataHex, hash } = entry;
-  const { entryKey, entryKeyHex, headers, producer, sequence } = entry;
+  const { entryKey, entryKeyHex, headers, producer, sequence, sealed } = entry;
   const head = html(
     "p",
     { class: "head quiet" },
@@ -264,12 +280,12 @@ function entryItem(log, entry) {
       ? [html("span", {}, `block ${whole(height)} of an earlier chain`)]
       : [blockLink(height, `block ${whole(height)}`), link(`#log/${log}?transaction=${index}`, "transaction")]),
     html("span", {}, instant(timeMillis)),
-    html("span", {}, bytes(dataHex.length / 2) + (data === undefined ? ", in hexadecimal" : "")),
+    html("span", {}, bytes(dataHex.length / 2) + formOf(entry)),
     id === undefined ? "" : html("span", { class: "foreign" }, "id ", code(inline(id))),
     producer === undefined
       ? ""
       : html("span", { class: "foreign" }, `number ${numberText(sequence)} of the producer `, code(inline(producer))),
-    entryKeyHex === undefined
+    entryKeyHex === undefined || sealed
       ? ""
       : html(
           "span",
@@ -280,7 +296,7 @@ function entryItem(log, entry) {
   );
   return keyed(
     hash,
-    html("li", {}, head, headers ? headerList(headers) : "", valueBox(data ?? dataHex, `entry ${index}`)),
+    html("li", {}, head, headers ? headerList(headers) : "", sealed ? "" : valueBox(data ?? dataHex, `entry ${index}`)),
   );
 }
 
@@ -295,7 +311,7 @@ async function goToTransaction({ title, log, transaction: index }) {
 
 /** By a log's name, with or without its owner or @, which an index may follow. */
 addFinder(async (text) => {
-  const [, name, index] = /^(@?[\w./-]+?)(?:[\s:#]+([1-9][\d,]{0,18}))?$/.exec(text.toLowerCase()) ?? [];
+  const [, name, index] = /^(@?[\w./+-]+?)(?:[\s:#]+([1-9][\d,]{0,18}))?$/.exec(text.toLowerCase()) ?? [];
   if (name === undefined) return [];
   const names = [];
   for (let page = { next: undefined }; names.length < SEARCHED_LOGS;) {
@@ -305,7 +321,7 @@ addFinder(async (text) => {
   }
   const from = index?.replaceAll(",", "");
   return names
-    .filter((log) => [log, log.replace(/^(@|.*\/)/, "")].some((form) => form.toLowerCase() === name))
+    .filter((log) => [log, log.replace(/^(@|.*\/)/, ""), log.replace(/^.*\+/, "")].some((form) => form.toLowerCase() === name))
     .map((log) =>
       from === undefined
         ? { href: `#log/${log}`, text: `Log ${log}` }

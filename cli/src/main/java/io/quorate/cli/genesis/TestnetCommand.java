@@ -14,6 +14,7 @@ import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.PrivateFile;
 import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.PassphraseSource;
@@ -31,6 +32,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -174,7 +176,9 @@ public final class TestnetCommand implements Callable<Integer> {
 
     private void write(Path root, Machine machine, byte[] genesisFile, List<Machine> machines) throws IOException {
         Path home = directory(root.resolve(machine.name()));
-        store(machine.keys().all(), NodeKeys.directory(directory(home.resolve("data"))), home.resolve("passphrase"));
+        List<KeyEntry> keys = new ArrayList<>(machine.keys().all());
+        keys.add(fresh(KeyPurpose.READER, SignatureSchemes.ed25519()));
+        store(keys, NodeKeys.directory(directory(home.resolve("data"))), home.resolve("passphrase"));
         writeFile(home.resolve(NodeSettings.GENESIS), genesisFile);
         writeFile(
                 home.resolve(NodeSettings.FILE),

@@ -42,7 +42,7 @@ import tools.jackson.databind.node.ObjectNode;
         header = "Generate, show, import, export and back up keys.",
         synopsisSubcommandLabel = "COMMAND",
         description = "%nKeys are in DIR/keystore, one file each. The node's own keys are named node,"
-                + " consensus and operator.%n",
+                + " consensus, operator and reader.%n",
         footer = {
             "",
             "Examples:",
@@ -96,7 +96,7 @@ public final class KeyCommand implements CommandGroup {
     }
 
     private static final String JSON_HELP = "Print JSON.";
-    private static final String PURPOSE_HELP = "node, consensus, operator, instance or owner.";
+    private static final String PURPOSE_HELP = "node, consensus, operator, instance, owner or reader.";
     private static final String NAME_HELP = "The key file's name. Default: the purpose.";
 
     @Command(
@@ -147,8 +147,9 @@ public final class KeyCommand implements CommandGroup {
     /** The scheme that a key of this purpose has on a chain of this scheme. */
     private static SignatureScheme scheme(KeyPurpose purpose, SchemeOption votes) {
         SignatureScheme scheme = votes.scheme();
-        if (purpose == KeyPurpose.NODE && !scheme.equals(SignatureSchemes.ed25519())) {
-            throw OperatorException.usage("node keys always use ed25519: omit --scheme");
+        if ((purpose == KeyPurpose.NODE || purpose == KeyPurpose.READER)
+                && !scheme.equals(SignatureSchemes.ed25519())) {
+            throw OperatorException.usage(purpose.id() + " keys always use ed25519: omit --scheme");
         }
         return purpose == KeyPurpose.CONSENSUS ? scheme : scheme.newest();
     }

@@ -48,7 +48,8 @@ final class LoadedBackup {
         this.keystore = NodeKeys.directory(base);
         // A node ignores the other files of its keystore, such as a key that was set aside.
         Map<String, KeyPurpose> purposes = new TreeMap<>();
-        Stream.of(KeyPurpose.NODE, KeyPurpose.OPERATOR).forEach(one -> purposes.put(file(one.id()), one));
+        Stream.of(KeyPurpose.NODE, KeyPurpose.OPERATOR, KeyPurpose.READER)
+                .forEach(one -> purposes.put(file(one.id()), one));
         ConsensusKeyring.NAMES.forEach(name -> purposes.put(file(name), KeyPurpose.CONSENSUS));
         archive.files().forEach((name, content) -> {
             Path file = Path.of(name);

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The files of a node that a backup holds, as they are now, and the settings that name them. */
@@ -33,8 +34,8 @@ record NodeFiles(NodeConfig node, BackupArchive archive) {
         Path basePath = node.storage().basePath();
         List<Path> files = new ArrayList<>(List.of(settingsFile));
         files.addAll(settings.files());
-        files.addAll(jsonFiles(NodeKeys.directory(basePath)));
-        files.addAll(jsonFiles(Tokens.directory(basePath)));
+        files.addAll(files(NodeKeys.directory(basePath), file -> file.toString().endsWith(".json")));
+        files.addAll(files(Tokens.directory(basePath), Tokens::isTokenFile));
         return new NodeFiles(
                 node,
                 new BackupArchive(
@@ -44,13 +45,13 @@ record NodeFiles(NodeConfig node, BackupArchive archive) {
                         read(files, directory)));
     }
 
-    private static List<Path> jsonFiles(Path directory) {
+    private static List<Path> files(Path directory, Predicate<Path> isWanted) {
         if (!FileErrors.exists(directory)) {
             return List.of();
         }
         return FileErrors.explain("cannot list " + directory, () -> {
             try (Stream<Path> all = Files.walk(directory, FileVisitOption.FOLLOW_LINKS)) {
-                return all.filter(file -> file.toString().endsWith(".json") && Files.isRegularFile(file))
+                return all.filter(file -> isWanted.test(file) && Files.isRegularFile(file))
                         .toList();
             } catch (UncheckedIOException e) {
                 throw new IOException(e.getCause());

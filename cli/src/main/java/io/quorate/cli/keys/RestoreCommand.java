@@ -219,7 +219,8 @@ final class RestoreCommand implements Callable<Integer> {
     private void showNextSteps(LoadedBackup backup) {
         BackupArchive archive = backup.archive();
         List<Token> disabled = backup.tokens().stream()
-                .filter(token -> exists(disabledTokens(backup).resolve(token.name() + ".json")))
+                .filter(token -> Tokens.files(disabledTokens(backup), token.name()).stream()
+                        .anyMatch(file -> exists(file)))
                 .toList();
         disabled.forEach(token ->
                 LINE.print(terminal, "disabled", token.name() + " (" + String.join(", ", token.scopes()) + ")"));

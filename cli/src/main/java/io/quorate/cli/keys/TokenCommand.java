@@ -78,6 +78,7 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
                 "Examples:",
                 "  quorate token create monitor --scope read --out monitor.token",
                 "  quorate token create shop --scope append:orders,append:acme/invoices --out shop.token",
+                "  quorate token create audit --scope read:acme/+invoices --out audit.token",
                 "  quorate token create till --scope write:till --prefix till- --out till.token",
                 "  quorate token create payments --scope call:escrow --prefix order- --out payments.token",
                 "  quorate token create ci --scope submit,vote:org-a/ci --expires 90d --out ci.token",
@@ -92,9 +93,9 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
                             split = ",",
                             paramLabel = "SCOPE",
                             description =
-                                    "read; relay (signed requests and votes); submit (those, and transactions that the caller signs); vote:INSTANCE (with this"
+                                    "read (everything but the plain text of private logs); read:LOG (that log, in plain text); relay (signed requests and votes); submit (those, and transactions that the caller signs); vote:INSTANCE (with this"
                                             + " node's key for that instance); append:LOG (to exactly that log, as an instance with the token's name, which is registered for it); write:INSTANCE (all logs and keys within that instance's"
-                                            + " prefixes); call:MODULE (calls of that module, as an instance like that of append); attest:@NAME (digests, with the operator key); or admin (everything). Each includes read. A new token needs one.")
+                                            + " prefixes); call:MODULE (calls of that module, as an instance like that of append); attest:@NAME (digests, with the operator key); or admin (everything). A token with only read:LOG and append:LOG reads only those logs, and every other scope includes read. A new token needs one.")
                     @Nullable
                     List<String> givenScopes,
             @Option(
@@ -232,7 +233,9 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
     /** The instance and its prefixes depend on the member, so these names are completed as the node will do it. */
     private static Rights rights(String name, List<String> scopes, RpcClient client) throws InterruptedException {
         boolean registers = scopes.stream().anyMatch(Rights::namesTarget);
-        CallerNamespace names = registers ? CallerNamespace.ofNode(client) : CallerNamespace.NONE;
+        CallerNamespace names = registers || scopes.stream().anyMatch(Rights::isForLog)
+                ? CallerNamespace.ofNode(client)
+                : CallerNamespace.NONE;
         if (registers && names.member().isEmpty()) {
             throw OperatorException.failure(
                     "this node has no member's operator key, so it cannot sign for this token: use a node of your member");

@@ -254,8 +254,11 @@ public final class NewMemberCommand implements Callable<Integer> {
     private NodeKeySet nodeKeys(SignatureScheme scheme) {
         Path keystore = NodeKeys.directory(basePath());
         try (KeystorePassphrase passphrase = passphrase(passphraseFile(), !FileErrors.exists(keystore))) {
-            return NodeKeySet.of(
+            NodeKeySet keys = NodeKeySet.of(
                     scheme, !withoutValidator, (purpose, of) -> key(keystore, purpose.id(), purpose, of, passphrase));
+            // The node would create it too, but after the first backup.
+            key(keystore, KeyPurpose.READER.id(), KeyPurpose.READER, SignatureSchemes.ed25519(), passphrase);
+            return keys;
         }
     }
 

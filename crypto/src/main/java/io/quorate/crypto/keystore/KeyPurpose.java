@@ -14,7 +14,10 @@ public enum KeyPurpose {
     /** Signs an instance's transactions. */
     INSTANCE,
     /** Signs a member's requests, such as the approval of a proposal. Kept offline: no node needs it. */
-    OWNER;
+    OWNER,
+
+    /** Decrypts what a member may read of private logs. It signs nothing: the keys for that are derived from its seed. */
+    READER;
 
     /** The word in files and on the command line: for example {@code node}. */
     public String id() {

@@ -5,7 +5,7 @@ package io.quorate.crypto.keystore;
  * secret.
  */
 public final class KeystoreException extends RuntimeException {
-    KeystoreException(String message) {
+    public KeystoreException(String message) {
         super(message);
     }
 

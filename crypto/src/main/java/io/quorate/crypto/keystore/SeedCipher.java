@@ -1,21 +1,17 @@
 package io.quorate.crypto.keystore;
 
-import java.security.GeneralSecurityException;
+import io.quorate.crypto.encryption.AesGcm;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
-import javax.crypto.AEADBadTagException;
-import javax.crypto.Cipher;
-import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.crypto.generators.SCrypt;
 
 /** Encrypts seeds with AES-256-GCM. The key is derived from a passphrase with scrypt. */
 final class SeedCipher {
     static final int SALT_BYTES = 32;
-    static final int NONCE_BYTES = 12;
-    static final int TAG_BYTES = 16;
+    static final int NONCE_BYTES = AesGcm.NONCE_BYTES;
+    static final int TAG_BYTES = AesGcm.TAG_BYTES;
     private static final int KEY_BYTES = 32;
     private static final HexFormat HEX = HexFormat.of();
 
@@ -44,9 +40,9 @@ final class SeedCipher {
     /** Wipes the key. */
     static byte[] encrypt(byte[] plaintext, byte[] associatedData, byte[] key, byte[] nonce) {
         try {
-            return run(Cipher.ENCRYPT_MODE, plaintext, associatedData, key, nonce);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the Java platform has no AES-256-GCM", e);
+            return AesGcm.encrypt(key, nonce, associatedData, plaintext);
+        } finally {
+            Arrays.fill(key, (byte) 0);
         }
     }
 
@@ -59,29 +55,14 @@ final class SeedCipher {
     /** Wipes the key. */
     static Optional<byte[]> decrypt(byte[] ciphertext, byte[] associatedData, byte[] key, byte[] nonce) {
         try {
-            return Optional.of(run(Cipher.DECRYPT_MODE, ciphertext, associatedData, key, nonce));
-        } catch (AEADBadTagException e) {
-            return Optional.empty();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the Java platform has no AES-256-GCM", e);
+            return AesGcm.decrypt(key, nonce, associatedData, ciphertext);
+        } finally {
+            Arrays.fill(key, (byte) 0);
         }
     }
 
     /** One at a time: each takes 64 MiB, and the heap of a small node has no room for two. */
     static synchronized byte[] derive(byte[] secret, byte[] salt, ScryptCost cost) {
         return SCrypt.generate(secret, salt, cost.n(), cost.r(), cost.p(), KEY_BYTES);
-    }
-
-    /** Encrypts or decrypts, and wipes the key afterwards. */
-    private static byte[] run(int mode, byte[] input, byte[] associatedData, byte[] key, byte[] nonce)
-            throws GeneralSecurityException {
-        try {
-            Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-            cipher.init(mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(TAG_BYTES * 8, nonce));
-            cipher.updateAAD(associatedData);
-            return cipher.doFinal(input);
-        } finally {
-            Arrays.fill(key, (byte) 0);
-        }
     }
 }

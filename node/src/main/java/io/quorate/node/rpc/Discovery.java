@@ -35,6 +35,7 @@ public final class Discovery {
                 Json.object().put("$ref", META_SCHEMA),
                 List.of(),
                 Scope.READ,
+                true,
                 arguments -> CompletableFuture.completedFuture(new RpcAnswer.Result<>(document(all, version))));
         all.add(discover);
         return List.copyOf(all);

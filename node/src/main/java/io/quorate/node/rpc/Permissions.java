@@ -25,6 +25,9 @@ public record Permissions(UnaryOperator<String> fullName, InstantSource clock) {
             throw denied(method.name(), rights, scopeOf(method));
         }
         if (method.scope() == Scope.READ) {
+            if (!method.forLogTokens()) {
+                requireUnlimited(method.name(), rights);
+            }
             return;
         }
         // The token was valid when the request arrived, but a call may have waited since, in a queue or in its batch.
@@ -54,6 +57,20 @@ public record Permissions(UnaryOperator<String> fullName, InstantSource clock) {
             if (missing.isPresent()) {
                 throw denied(method.name(), rights, QuotedName.shown(missing.get()));
             }
+        }
+    }
+
+    /** Refuses a caller whose token is limited to logs. */
+    public static void requireUnlimited(String method, Rights rights) throws RpcException {
+        if (rights.isLimitedToLogs()) {
+            throw denied(method, rights, Scope.READ.label());
+        }
+    }
+
+    /** Refuses a caller that lacks a scope. */
+    public static void requireNone(String method, Rights rights, Optional<String> missing) throws RpcException {
+        if (missing.isPresent()) {
+            throw denied(method, rights, missing.get());
         }
     }
 

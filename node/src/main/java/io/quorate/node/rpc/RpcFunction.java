@@ -36,6 +36,9 @@ public @interface RpcFunction {
     /** The scope that a caller needs. A method that declares none is for administrators only. */
     Scope scope() default Scope.ADMIN;
 
+    /** Whether a token that is limited to logs may call this method of {@link Scope#READ}. The method must then show it nothing of other logs or modules. */
+    boolean forLogTokens() default false;
+
     /** Whether a second call, at any node, changes nothing more than the first. */
     boolean idempotent() default false;
 

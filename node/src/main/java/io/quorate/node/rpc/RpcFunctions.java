@@ -47,6 +47,7 @@ public final class RpcFunctions {
                 Stream.concat(Stream.of(rpc.errors()), rpc.signed() ? SIGNED.stream() : Stream.empty())
                         .toList(),
                 rpc.scope(),
+                rpc.forLogTokens(),
                 arguments -> {
                     List<Object> values = new ArrayList<>();
                     for (JsonMember member : members) {

@@ -19,6 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param result JSON schema of the result
  * @param errors error codes specific to this method, besides those in {@link #failures()}
  * @param scope what a caller needs
+ * @param forLogTokens see {@link RpcFunction#forLogTokens}
  */
 public record RpcMethod(
         String name,
@@ -27,6 +28,7 @@ public record RpcMethod(
         ObjectNode result,
         List<ErrorCode> errors,
         Scope scope,
+        boolean forLogTokens,
         Handler handler) {
     /** Copies the lists. */
     public RpcMethod {
@@ -36,7 +38,7 @@ public record RpcMethod(
 
     /** A copy with what applications add. The handler finds further parameters in its {@link Arguments}. */
     public RpcMethod describedAs(String description, List<Parameter> parameters, ObjectNode result) {
-        return new RpcMethod(name, description, parameters, result, errors, scope, handler);
+        return new RpcMethod(name, description, parameters, result, errors, scope, forLogTokens, handler);
     }
 
     /** The OpenRPC method object. */
@@ -45,6 +47,9 @@ public record RpcMethod(
         ArrayNode tags = method.putArray("tags");
         tags.addObject().put("name", name.substring(0, Math.max(0, name.indexOf('.'))));
         tags.addObject().put("name", "scope:" + scope.label());
+        if (forLogTokens) {
+            tags.addObject().put("name", "log-tokens");
+        }
         if (name.indexOf('.') < 0) {
             tags.remove(0);
         }
@@ -65,7 +70,7 @@ public record RpcMethod(
         if (!parameters.isEmpty()) {
             all.add(ErrorCode.INVALID_PARAMS);
         }
-        if (scope != Scope.READ) {
+        if (scope != Scope.READ || !forLogTokens || !parameters.isEmpty()) {
             all.add(ErrorCode.PERMISSION_DENIED);
         }
         return all;

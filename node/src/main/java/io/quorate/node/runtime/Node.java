@@ -11,6 +11,7 @@ import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.config.DevelopmentAdmission;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
+import io.quorate.node.config.ReaderKeySource;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.node.errors.Problems;
@@ -231,6 +232,11 @@ public final class Node implements NodeService, AutoCloseable {
     /** The node's peer id. */
     public PeerId peerId() {
         return parts.peers.network.id();
+    }
+
+    @Override
+    public Optional<ReaderKeySource> readerKey() {
+        return Optional.of(ReaderKeySource.of(keys(), parts.node.config));
     }
 
     /** The node's keys. */

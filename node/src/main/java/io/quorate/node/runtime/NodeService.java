@@ -7,6 +7,7 @@ import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.ReceivedRefusals;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.ConsensusKeyring;
+import io.quorate.node.config.ReaderKeySource;
 import io.quorate.node.health.DiskSpace;
 import io.quorate.node.health.Finding;
 import io.quorate.node.health.Headroom;
@@ -55,6 +56,11 @@ public interface NodeService {
      * registered.
      */
     Signer nodeKey();
+
+    /** The key with which the node's member reads private logs; empty for a stopped node. */
+    default Optional<ReaderKeySource> readerKey() {
+        return Optional.empty();
+    }
 
     /** Final blocks and the state after them; read only. */
     BlockStore blocks();

@@ -18,6 +18,7 @@ import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.ConsensusKeyring;
+import io.quorate.node.config.ReaderKeySource;
 import io.quorate.node.health.ChainHeadroom;
 import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.Finding;
@@ -199,6 +200,11 @@ public final class FakeNode implements NodeService, BlockStore {
 
     public FakeNode() {
         seal(List.of(), List.of());
+    }
+
+    @Override
+    public Optional<ReaderKeySource> readerKey() {
+        return Optional.of(ReaderKeySource.of(DevelopmentKeys.ALICE));
     }
 
     @Override

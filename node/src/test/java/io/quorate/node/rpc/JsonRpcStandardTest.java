@@ -83,6 +83,7 @@ class JsonRpcStandardTest {
                 Json.object(),
                 List.of(),
                 Scope.READ,
+                false,
                 arguments ->
                         CompletableFuture.completedFuture(new RpcAnswer.Result<>(result.apply(arguments.values()))));
     }

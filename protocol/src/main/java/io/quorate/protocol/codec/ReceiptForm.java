@@ -57,6 +57,7 @@ final class ReceiptForm {
         return Wire.Run.newBuilder()
                 .addAllValues(run.values().stream().map(ToWire::shared).toList())
                 .addAllSiblings(run.siblings().stream().map(ReceiptForm::bytes).toList())
+                .addAllOpenings(run.openings().stream().map(ToWire::shared).toList())
                 .build();
     }
 
@@ -157,7 +158,10 @@ final class ReceiptForm {
                                 .toList(),
                         arrays(wire.getEntries().getPredecessorsList()),
                         wire.getEntries().getRunsList().stream()
-                                .map(run -> new Receipt.Run(arrays(run.getValuesList()), hashes(run.getSiblingsList())))
+                                .map(run -> new Receipt.Run(
+                                        arrays(run.getValuesList()),
+                                        hashes(run.getSiblingsList()),
+                                        arrays(run.getOpeningsList())))
                                 .toList());
             case EXECUTION -> execution(wire.getExecution());
             case UNEXECUTED -> unexecuted(wire.getUnexecuted());

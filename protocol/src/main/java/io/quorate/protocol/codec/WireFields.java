@@ -68,6 +68,7 @@ final class WireFields {
                 .list(Receipt.MAX_ENTRIES, "EntriesClaim.runs")
                 .list(Receipt.MAX_ENTRIES, Receipt.MAX_CONTENT_BYTES, "Run.values")
                 .list(Long.SIZE - 1, Hash.SIZE, "Run.siblings")
+                .list(Receipt.MAX_ENTRIES, Receipt.OPENING_BYTES, "Run.openings")
                 .list(Receipt.MAX_GAPS, "UnexecutedClaim.gaps")
                 .list(SparseMerkleProof.MAX_DEPTH, Hash.SIZE, "EntryClaim.siblings")
                 .list(SparseMerkleProof.MAX_DEPTH, Hash.SIZE, "Gap.siblings")

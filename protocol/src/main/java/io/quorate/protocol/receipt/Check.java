@@ -33,6 +33,9 @@ public enum Check {
     PARTS,
     /** An unbroken chain of hashes leads from the last proven entry back through all its predecessors. */
     LINKS,
+
+    /** Each opening decrypts its entry. */
+    OPENING,
     /** A transaction that comes with its result has the result's id, is for this chain, and is signed by its sender. */
     CONTENT,
     /** The seal matches, so the receipt was not damaged. */

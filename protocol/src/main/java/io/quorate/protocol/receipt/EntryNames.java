@@ -54,4 +54,9 @@ public interface EntryNames {
     default boolean commitsTo(Receipt.Entry entry, Receipt.Run run) {
         return false;
     }
+
+    /** Whether the openings of a run, to which this entry commits, decrypt their values. */
+    default boolean opens(Receipt.Entry entry, Receipt.Run run) {
+        return false;
+    }
 }

@@ -332,6 +332,12 @@ public final class ReceiptVerifier {
                     names.commitsTo(several.entries().getFirst(), run),
                     "the hashes do not link the entries to the state: one was changed, left out or moved");
         }
+        for (Receipt.Run run : several.runs()) {
+            require(
+                    Check.OPENING,
+                    run.openings().isEmpty() || names.opens(several.entries().getFirst(), run),
+                    "a disclosed key does not decrypt its entry");
+        }
     }
 
     private void check(BlockHeader header, Receipt.Unexecuted unexecuted) throws CheckFailedException {

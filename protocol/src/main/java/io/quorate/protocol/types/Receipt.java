@@ -35,6 +35,9 @@ public record Receipt(
     /** Maximum number of the entries of an {@link Entries} claim. */
     public static final int MAX_ENTRIES = 8_192;
 
+    /** The length of the key that decrypts one value of a {@link Run}. */
+    public static final int OPENING_BYTES = 32;
+
     public static final int MAX_STEPS = 1_024;
 
     /** Maximum number of headers between the claim's block and the certified block. */
@@ -148,17 +151,33 @@ public record Receipt(
      *
      * @param values oldest first. Each contains a hash of the one before
      * @param siblings the audit path of the last, from the leaf's level up
+     * @param openings none, or for each value the key that decrypts it, which is empty if that value is not disclosed
      */
-    public record Run(List<byte[]> values, List<Hash> siblings) {
+    public record Run(List<byte[]> values, List<Hash> siblings, List<byte[]> openings) {
+
         /**
          * Copies the lists.
          *
-         * @throws IllegalArgumentException if there is no value
+         * @throws IllegalArgumentException if there is no value, or the openings do not fit the values
          */
         public Run {
             require(!values.isEmpty(), "a run has a value");
+            require(
+                    openings.isEmpty() || openings.size() == values.size(),
+                    "a run has no openings, or one for each value");
+            require(
+                    openings.stream().allMatch(opening -> opening.length == 0 || opening.length == OPENING_BYTES),
+                    "an opening is empty, or has " + OPENING_BYTES + " bytes");
             values = List.copyOf(values);
             siblings = List.copyOf(siblings);
+            openings = List.copyOf(openings);
+        }
+
+        /** The key that decrypts the value at a position, if it is disclosed. */
+        public Optional<byte[]> opening(int position) {
+            return openings.isEmpty() || openings.get(position).length == 0
+                    ? Optional.empty()
+                    : Optional.of(openings.get(position));
         }
     }
 

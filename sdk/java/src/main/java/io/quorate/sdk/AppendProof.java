@@ -11,6 +11,7 @@ import io.quorate.apps.log.client.PageSize;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.UnprovenException;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.modules.log.LogNames;
 import io.quorate.modules.proto.LogV3Proto;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
@@ -124,12 +125,14 @@ final class AppendProof {
                 proven.put(id, claimsOf(Execution.ofNode(chain, id)));
             }
             Sent sent = proven.getOrDefault(id, Map.of()).get(claim.entry().id());
+            // Nothing decrypts a deleted entry, so the content of a private one is the node's word.
             if (sent == null
-                    || !sent.entry()
-                            .equals(claim.entry()
-                                    .content()
-                                    .setId(claim.entry().id())
-                                    .build())) {
+                    || !(LogNames.isPrivate(log)
+                            || sent.entry()
+                                    .equals(claim.entry()
+                                            .content()
+                                            .setId(claim.entry().id())
+                                            .build()))) {
                 throw new UnprovenException("the transaction that the node names is not that of this call");
             }
             require(

@@ -105,7 +105,7 @@ final class KeySigning implements Signing {
         try {
             return AppendTransaction.of(log, entries, ifIndex, conditions, hasBatches, signer.publicKey());
         } catch (IllegalArgumentException e) {
-            throw refusal("OLD_LOG_MODULE", String.valueOf(e.getMessage()));
+            throw refusal(LogNames.isPrivate(log) ? "PRIVATE_LOG" : "OLD_LOG_MODULE", String.valueOf(e.getMessage()));
         }
     }
 

@@ -28,6 +28,9 @@ import java.util.function.Supplier;
  * proven to be in the log, or fails with an {@link AppendException}. Cancelling it does not withdraw the entry. The callbacks of one log run
  * in the order of the entries, on a thread of the client. If one of them waits, for example for another append, the later ones go on without it.
  *
+ * <p>A <b>private log</b>, {@code MEMBER/+NAME}, is used like any other. Your member's node encrypts and decrypts, and the client proves the plain text.
+ * It needs a token that names the log, and no key of the client's own.
+ *
  * <p>If an append fails, those that wait behind it fail too, unless the reason is a conflict of ids. Append them again with their ids, in their
  * order. Otherwise the next append that would overtake them throws a {@link QuorateException}, and so does the next {@link Quorate#flush} or
  * {@link Quorate#close}, whatever the program has done with the futures. Each throws once in the first thread that calls it, and once in each

@@ -23,14 +23,30 @@ public final class ProvenEntry {
         return entry.index();
     }
 
+    /**
+     * False if it is an entry of a private log that its writer has not encrypted properly, which is the node's word. {@link #data}, {@link #text}, {@link #key}
+     * and {@link #headers} then throw an {@link IllegalStateException}. A consumer can report it, and go on.
+     */
+    public boolean isReadable() {
+        return !entry.isSealed();
+    }
+
+    private LogEntry readable() {
+        if (entry.isSealed()) {
+            throw new IllegalStateException("entry " + index() + " cannot be decrypted: check isReadable(), and ask "
+                    + member() + " what it has appended");
+        }
+        return entry;
+    }
+
     /** A copy of its data. */
     public byte[] data() {
-        return entry.dataHex().toBytes();
+        return readable().dataHex().toBytes();
     }
 
     /** Its data as UTF-8, with U+FFFD in place of bytes that are not. */
     public String text() {
-        return entry.data().orElseGet(entry.dataHex()::toText);
+        return readable().data().orElseGet(entry.dataHex()::toText);
     }
 
     /** The id with which it was appended, if any. */
@@ -40,12 +56,12 @@ public final class ProvenEntry {
 
     /** A copy of its key, if it has one. */
     public Optional<byte[]> key() {
-        return entry.entryKeyHex().map(Bytes::toBytes);
+        return readable().entryKeyHex().map(Bytes::toBytes);
     }
 
     /** Its headers, in their order. */
     public List<EntryHeader> headers() {
-        return entry.headers().orElse(List.of());
+        return readable().headers().orElse(List.of());
     }
 
     /** The producer that has numbered it, if any. */

@@ -252,7 +252,8 @@ final class LogV3Vectors {
     }
 
     private Receipt ofKey(String key) {
-        return chain.ledger.receipt(new AboutLog(ORDERS, Optional.empty(), 99, Optional.of(Bytes.ofText(key)))::claim);
+        return chain.ledger.receipt(
+                new AboutLog(ORDERS, Optional.empty(), 99, Optional.of(Bytes.ofText(key)), false)::claim);
     }
 
     private static Wire.Run run(Receipt receipt) {

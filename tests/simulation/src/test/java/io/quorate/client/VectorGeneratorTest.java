@@ -26,6 +26,7 @@ class VectorGeneratorTest {
         new LogVectors(out).generate();
         new LogV2Vectors(out).generate();
         new LogV3Vectors(out).generate();
+        new PrivateLogVectors(out).generate();
 
         Path written = Path.of("target/vectors");
         for (String name : out.write(written)) {

@@ -9,8 +9,8 @@ import io.quorate.apps.approvals.client.ApprovalQuery;
 import io.quorate.apps.approvals.client.ApprovalReceipts;
 import io.quorate.apps.approvals.client.ApprovalResult;
 import io.quorate.apps.decisions.client.DecisionEntries;
-import io.quorate.apps.log.client.LogEntry;
 import io.quorate.apps.log.client.LogRange;
+import io.quorate.apps.log.client.ReadEntry;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.hash.Hash;
@@ -138,7 +138,7 @@ public final class ReceiptsTarget implements FuzzTarget {
                 .forEach(entry -> require(
                         new LogEntries(tables, range.log())
                                 .get(entry.index())
-                                .map(LogEntry::of)
+                                .map(stored -> new ReadEntry(stored, Optional.empty()).shownIn(range.log()))
                                 .equals(Optional.of(entry)),
                         "a proven entry is in the log")));
         return found.isPresent();

@@ -14,13 +14,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a caller may do. Every caller that has rights may read.
+ * What a caller may do. Every caller may read everything but plain text, unless its rights are {@linkplain #isLimitedToLogs limited to logs}.
  *
  * @param token the caller's token, which may cease to be valid while its calls wait; empty if it sent none
- * @param scopes each is {@code read}, {@code relay}, {@code submit}, {@code vote:INSTANCE}, {@code write:INSTANCE},
+ * @param scopes each is {@code read}, {@code read:LOG}, {@code relay}, {@code submit}, {@code vote:INSTANCE}, {@code write:INSTANCE},
  *     {@code append:INSTANCE:LOG}, {@code call:INSTANCE:MODULE}, {@code attest:@NAME} or {@code admin}
  */
 public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
+    static final String READ_LOG = Scope.READ.label() + ":";
     private static final String VOTE_AS = Scope.VOTE.label() + ":";
     static final String WRITE_AS = Scope.WRITE.label() + ":";
     static final String APPEND_AS = Scope.APPEND.label() + ":";
@@ -30,7 +31,8 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
     /** It excludes the forms that {@link TokenDirectory} migrates. */
     private static final Pattern SYNTAX =
             Pattern.compile(("read|relay|submit|admin|(vote|write):(?!write:|attest:)[!-~]+"
-                            + "|append:N/N:(N/|@)N|call:N/N:N|attest:@N")
+                            + "|read:L|append:N/N:L|call:N/N:N|attest:@N")
+                    .replace("L", "((N/|@)N|N/\\+[\\w.-]{1,63})")
                     .replace("N", "[\\w.-]{1,64}"));
 
     /** Of a caller without a token at a public node. */
@@ -48,9 +50,9 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
         for (String scope : scopes) {
             if (!SYNTAX.matcher(scope).matches()) {
                 throw new IllegalArgumentException("\"" + QuotedName.shown(scope)
-                        + "\" is not a scope: expected read, relay, submit, vote:INSTANCE, write:INSTANCE, append:LOG, call:MODULE, attest:@NAME or admin"
-                        + (scope.startsWith(APPEND_AS)
-                                ? ", where LOG is NAME, MEMBER/NAME, or @NAME for a shared log"
+                        + "\" is not a scope: expected read, read:LOG, relay, submit, vote:INSTANCE, write:INSTANCE, append:LOG, call:MODULE, attest:@NAME or admin"
+                        + (isForLog(scope)
+                                ? ", where LOG is NAME, MEMBER/NAME, or @NAME for a shared log, and the NAME of a private log begins with +"
                                 : ""));
             }
         }
@@ -63,9 +65,50 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
             throw new IllegalArgumentException(
                     "write:INSTANCE allows more than the logs that append:LOG names: give only one of the two");
         }
+        if (after(READ_LOG, scopes).anyMatch(log -> !isPrivate(log))
+                && !scopes.stream().allMatch(Rights::isForLog)) {
+            throw new IllegalArgumentException(
+                    "read:LOG limits a token only together with read:LOG and append:LOG, because every other scope reads all logs: leave one of them out");
+        }
         if (writers(scopes).distinct().count() > 1) {
             throw new IllegalArgumentException("a token can write as only one instance: create a token for each");
         }
+    }
+
+    /** Whether a scope names a log that it reads, or appends to. */
+    public static boolean isForLog(String scope) {
+        return scope.startsWith(READ_LOG) || scope.startsWith(APPEND_AS);
+    }
+
+    private static boolean isPrivate(String log) {
+        return Names.local(log).startsWith("+");
+    }
+
+    /** Whether the caller reads only the logs that it names, and what proves them. */
+    public boolean isLimitedToLogs() {
+        return scopes.stream().allMatch(Rights::isForLog);
+    }
+
+    /** The full names of the logs that the caller's scopes for reads and appends name, in order. */
+    public List<String> namedLogs() {
+        return Stream.concat(after(READ_LOG, scopes), targets(APPEND_AS, scopes))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    boolean namesPrivateLog() {
+        return namedLogs().stream().anyMatch(Rights::isPrivate);
+    }
+
+    /** The scope that the caller lacks to read a log as it is stored, if any. */
+    public Optional<String> missingToRead(String log) {
+        return isLimitedToLogs() ? missingToDecrypt(log) : Optional.empty();
+    }
+
+    /** The scope that the caller lacks to get the plain text of a private log, if any. */
+    public Optional<String> missingToDecrypt(String log) {
+        return has(Scope.ADMIN) || namedLogs().contains(log) ? Optional.empty() : Optional.of(READ_LOG + log);
     }
 
     /** These rights or, if the token's scopes have changed since, its present ones. */
@@ -93,7 +136,7 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
             boolean isComplete = kind.equals(CALL_AS) || target.startsWith("@");
             return kind + instance + ":" + (isComplete ? target : Names.complete(Names.member(instance), target));
         }
-        if (!scope.startsWith(VOTE_AS) && !scope.startsWith(WRITE_AS)) {
+        if (Stream.of(VOTE_AS, WRITE_AS, READ_LOG).noneMatch(scope::startsWith) || scope.startsWith(READ_LOG + "@")) {
             return scope;
         }
         int name = scope.indexOf(':') + 1;
@@ -171,9 +214,11 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
         return needed.stream().filter(scope -> !scopes.contains(scope)).findFirst();
     }
 
-    /** The scope that the caller lacks to append to a log, given by its full name, if any. Prefixes are not checked. */
+    /** The scope that the caller lacks to append to a log, given by its full name, if any. Prefixes are not checked. A token that names a private log
+     * appends only where it says, so that a misspelt name publishes nothing. */
     public Optional<String> missingToAppend(String log) {
-        return has(Scope.WRITE) || logs().contains(log) ? Optional.empty() : Optional.of(APPEND_AS + log);
+        boolean writesAnyLog = has(isPrivate(log) ? Scope.ADMIN : Scope.WRITE) && !namesPrivateLog();
+        return writesAnyLog || logs().contains(log) ? Optional.empty() : Optional.of(APPEND_AS + log);
     }
 
     /** The scope that the caller lacks to have the node sign a call of a module, if any. */

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** The right that an RPC method needs. */
 public enum Scope {
-    /** Reads and subscribes. Every other scope includes it, as a writer has to read the chain id and its results. */
+    /** Reads and subscribes. Every other scope includes it, but those for logs only for {@linkplain Rights#isLimitedToLogs their logs}. */
     READ,
     /** Has the node relay signed statements of a policy's people. It is all that a session may do besides reading. */
     RELAY,

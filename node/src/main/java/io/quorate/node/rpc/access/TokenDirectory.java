@@ -10,16 +10,24 @@ import io.quorate.node.errors.Problems;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Stores each token as {@code NAME.json}, so that deleting a file revokes a token of a stopped node. */
+/**
+ * Stores each token in a file, so that deleting it revokes a token of a stopped node. Release 0.7.0 reads the files {@code NAME.json}, and lets each token read
+ * everything. A token that it would misread is therefore in {@code NAME.limited}, which counts only if the other file does not exist.
+ */
 record TokenDirectory(Path path) {
     private static final String SUFFIX = ".json";
+    private static final String LIMITED_SUFFIX = ".limited";
     private static final int MAX_BYTES = 1 << 20;
 
     /** Token files and backups of 0.6.0 and earlier have this before the scopes for writes and attestations. */
@@ -28,10 +36,18 @@ record TokenDirectory(Path path) {
     record Stored(
             @Doc("the token") Token token,
             @Doc("the hash of its secret") String sha256) {
+        private boolean isLimited() {
+            Rights rights = new Rights(Optional.empty(), new HashSet<>(token.scopes()));
+            return rights.isLimitedToLogs() || rights.namesPrivateLog();
+        }
+
+        /** The token of a file {@code NAME.json}, which may read everything. */
         private Stored migrated() {
-            List<String> scopes = token.scopes().stream()
-                    .map(scope -> OLD_PREFIX.matcher(scope).replaceFirst(""))
-                    .toList();
+            List<String> scopes = new ArrayList<>();
+            token.scopes().forEach(scope -> scopes.add(OLD_PREFIX.matcher(scope).replaceFirst("")));
+            if (!scopes.isEmpty() && scopes.stream().allMatch(Rights::isForLog)) {
+                scopes.add(Scope.READ.label());
+            }
             return new Stored(
                     new Token(
                             token.name(),
@@ -61,10 +77,10 @@ record TokenDirectory(Path path) {
     void read(Path file, byte[] bytes, Consumer<Stored> reader) {
         try {
             Stored stored = Json.parse(Json.read(bytes), Stored.class);
-            if (!file.equals(file(stored.token().name()))) {
+            if (!files(stored.token().name()).contains(file)) {
                 throw new IllegalArgumentException("it holds a token of another name");
             }
-            reader.accept(stored.migrated());
+            reader.accept(file.toString().endsWith(SUFFIX) ? stored.migrated() : stored);
         } catch (IllegalArgumentException e) {
             throw OperatorException.failure(
                     "token file " + file + " is damaged (" + e.getMessage()
@@ -78,17 +94,29 @@ record TokenDirectory(Path path) {
             return List.of();
         }
         try (Stream<Path> all = Files.list(path)) {
-            return all.filter(file -> file.toString().endsWith(SUFFIX)).sorted().toList();
+            return all.filter(TokenDirectory::counts).sorted().toList();
         }
+    }
+
+    /** Whether an existing file is that of a token. */
+    static boolean counts(Path file) {
+        String name = String.valueOf(file.getFileName());
+        return name.endsWith(SUFFIX)
+                || (name.endsWith(LIMITED_SUFFIX)
+                        && !FileErrors.exists(file.resolveSibling(
+                                name.substring(0, name.length() - LIMITED_SUFFIX.length()) + SUFFIX)));
     }
 
     void write(Stored stored) throws IOException {
         PrivateFile.createDirectories(path);
-        PrivateFile.write(file(stored.token().name()), encode(stored));
+        PrivateFile.write(file(stored), encode(stored));
     }
 
     void replace(Stored stored) throws IOException {
-        PrivateFile.replace(file(stored.token().name()), encode(stored));
+        PrivateFile.replace(file(stored), encode(stored));
+        delete(files(stored.token().name()).stream()
+                .filter(other -> !other.equals(file(stored)))
+                .toList());
     }
 
     private static byte[] encode(Stored stored) {
@@ -96,8 +124,14 @@ record TokenDirectory(Path path) {
     }
 
     void delete(String name) throws IOException {
-        if (Files.deleteIfExists(file(name))) {
-            PrivateFile.syncDirectory(path); // or a power failure could bring the token back
+        delete(files(name));
+    }
+
+    private void delete(List<Path> files) throws IOException {
+        for (Path file : files) {
+            if (Files.deleteIfExists(file)) {
+                PrivateFile.syncDirectory(path); // or a power failure could bring the token back
+            }
         }
     }
 
@@ -108,11 +142,20 @@ record TokenDirectory(Path path) {
 
     /** Moves a token here from {@link #disabled}. */
     void enable(String name) throws IOException {
-        Files.move(disabled().file(name), file(name), StandardCopyOption.ATOMIC_MOVE);
+        Path file = disabled().files(name).stream()
+                .filter(FileErrors::exists)
+                .reduce((_, later) -> later)
+                .orElseThrow(() -> new NoSuchFileException(name + SUFFIX));
+        Files.move(file, path.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
         PrivateFile.syncDirectory(path);
     }
 
-    private Path file(String name) {
-        return path.resolve(name + SUFFIX);
+    /** The files that a token can be in. The one that takes precedence is the last. */
+    List<Path> files(String name) {
+        return List.of(path.resolve(name + LIMITED_SUFFIX), path.resolve(name + SUFFIX));
+    }
+
+    private Path file(Stored stored) {
+        return path.resolve(stored.token().name() + (stored.isLimited() ? LIMITED_SUFFIX : SUFFIX));
     }
 }

@@ -492,6 +492,16 @@ public final class Tokens {
                 .findAny();
     }
 
+    /** Whether a file in the directory of tokens is that of a token. */
+    public static boolean isTokenFile(Path file) {
+        return TokenDirectory.counts(file);
+    }
+
+    /** The files of a directory that the token of this name can be in. */
+    public static List<Path> files(Path directory, String name) {
+        return new TokenDirectory(directory).files(name);
+    }
+
     /** The directory in which a node keeps its tokens. */
     public static Path directory(Path basePath) {
         return basePath.resolve("tokens");

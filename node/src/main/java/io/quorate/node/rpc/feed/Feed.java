@@ -271,6 +271,10 @@ public final class Feed implements AutoCloseable {
 
     /** Sends all notifications of the next block. False if the queue is full; the rest is sent in a later turn. */
     private boolean sendBlock(Subscriber subscriber, Subscription subscription, Topic topic) {
+        if (subscriber.rights().isLimitedToLogs()) {
+            subscriber.peer().close(POLICY_VIOLATION, "the token has lost the scope read: ask the node's operator");
+            return false;
+        }
         Optional<FinalBlock> block = block(subscription.next());
         if (block.isEmpty()) {
             subscriber.peer().close(POLICY_VIOLATION, "blocks were pruned: resubscribe from height " + oldestKept());

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record RowTopic<P extends Record>(String module, Class<P> type, Selector<P> selector) {
     /** Finds the rows of a new subscription. Thread-safe. */
     public interface Selector<P> {
-        /** Returns the rows that the parameters name, or throws the error for the subscriber. */
+        /** Returns the rows that the parameters name, or throws the error for the subscriber. It must check the rights of a token that is limited to logs. */
         Rows select(P parameters, Caller caller) throws RpcException;
     }
 
@@ -33,7 +33,7 @@ public record RowTopic<P extends Record>(String module, Class<P> type, Selector<
         /**
          * Reads a row from the newest state; empty if it has not been written yet. Only one thread calls it.
          *
-         * @throws RpcException if it was deleted. The message closes the connection, and has at most 120 bytes
+         * @throws RpcException if it was deleted, or the subscriber may not read it. The message closes the connection, and has at most 120 bytes
          */
         Optional<Row> read(BlockStore blocks, long index) throws RpcException;
     }

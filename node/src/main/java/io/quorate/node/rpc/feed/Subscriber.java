@@ -128,6 +128,10 @@ public final class Subscriber {
         return from;
     }
 
+    Rights rights() {
+        return rights.current();
+    }
+
     SocketPeer peer() {
         return peer;
     }

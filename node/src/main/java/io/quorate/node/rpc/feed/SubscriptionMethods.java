@@ -12,6 +12,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.values.KvModule;
 import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.Permissions;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
@@ -80,6 +81,7 @@ public final class SubscriptionMethods {
             value = "subscribe",
             errors = {ErrorCode.WEBSOCKET_REQUIRED, ErrorCode.TOO_MANY_SUBSCRIPTIONS, ErrorCode.NOT_FOUND},
             scope = Scope.READ,
+            forLogTokens = true,
             local = true)
     @Doc("WebSocket only. Streams finalized data as notifications \"" + Subscription.METHOD
             + "\" {subscription, topic, height, index, event}, in order and without gaps. Notifications \""
@@ -101,6 +103,9 @@ public final class SubscriptionMethods {
             Arguments call)
             throws RpcException {
         Subscriber.Message message = message(call);
+        if (rowTopics.stream().noneMatch(one -> one.module().equals(topic))) {
+            Permissions.requireUnlimited("subscribe to " + topic, message.rights());
+        }
         Subscriber subscriber = message.subscriber();
         FeedSource selected = topic(topic, sender, module, call);
         long height = feed.durable().number();
@@ -216,7 +221,12 @@ public final class SubscriptionMethods {
         };
     }
 
-    @RpcFunction(value = "unsubscribe", errors = ErrorCode.WEBSOCKET_REQUIRED, scope = Scope.READ, local = true)
+    @RpcFunction(
+            value = "unsubscribe",
+            errors = ErrorCode.WEBSOCKET_REQUIRED,
+            scope = Scope.READ,
+            forLogTokens = true,
+            local = true)
     @Doc("WebSocket only. Cancels a subscription of this connection.")
     Unsubscribed unsubscribe(@Doc("its id") @Values(min = 1, max = 20) String subscription, Arguments call)
             throws RpcException {

@@ -56,7 +56,7 @@ final class ChainMethods {
         this.names = names;
     }
 
-    @RpcFunction(value = "chain.head", errors = ErrorCode.NOT_FOUND, scope = Scope.READ)
+    @RpcFunction(value = "chain.head", errors = ErrorCode.NOT_FOUND, scope = Scope.READ, forLogTokens = true)
     @Doc("The latest final header, and the height from which all blocks are stored.")
     Head head() throws RpcException {
         return new Head(Header.of(orNotFound(node.durable(), node.blocks()::header)), node.oldestKept());

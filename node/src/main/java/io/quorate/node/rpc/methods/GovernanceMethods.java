@@ -219,7 +219,7 @@ record GovernanceMethods(NodeService node, StateReads reads) {
                 modules);
     }
 
-    @RpcFunction(value = "chain.upgrade", scope = Scope.READ, errors = ErrorCode.STALE)
+    @RpcFunction(value = "chain.upgrade", scope = Scope.READ, forLogTokens = true, errors = ErrorCode.STALE)
     @Doc("The scheduled upgrade, and which members are ready.")
     CompletableFuture<RpcAnswer<Upgrades>> upgrade(ReadOptions options, Arguments call) {
         return reads.read(

@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /** The method {@code system.identity}, by which a client learns its namespace. */
 record IdentityMethods(NodeService node, PublicKey operator) {
-    @RpcFunction(value = "system.identity", scope = Scope.READ)
+    @RpcFunction(value = "system.identity", scope = Scope.READ, forLogTokens = true)
     @Doc("The member that a key belongs to and what it may write, in this node's newest state, however old that is.")
     Identity identity(
             @Doc(

@@ -22,6 +22,10 @@ final class LagRefusal {
             RejectionCode.OVERLOADED,
             "this node is catching up with blocks that are already final: use another node, or retry shortly");
 
+    private static final Rejection OUTDATED = new Rejection(
+            RejectionCode.OVERLOADED,
+            "this node has no recent block, so others may have final ones that it lacks: use another node, or retry shortly");
+
     private static final String BEFORE_GENESIS = "the chain has no blocks until it begins at ";
 
     /** In these states a retry would not help, and the node has a refusal that says what does. */
@@ -45,10 +49,20 @@ final class LagRefusal {
         };
     }
 
-    /** Returns whether a rejection came from {@link #of}. */
+    /** Returns the refusal of a call that must not act on an old state, even if no peer is known to be ahead. */
+    static Optional<Rejection> ofOldState(NodeService node) {
+        return node.progress() == Progress.LEFT_BEHIND
+                        || node.isOutdated(
+                                node.blocks().head().orElseThrow().block().header())
+                ? Optional.of(OUTDATED)
+                : Optional.empty();
+    }
+
+    /** Returns whether a rejection came from this class. */
     static boolean is(Rejection rejection) {
         return rejection.equals(STARTING)
                 || rejection.equals(BEHIND)
+                || rejection.equals(OUTDATED)
                 || rejection.message().startsWith(BEFORE_GENESIS);
     }
 }

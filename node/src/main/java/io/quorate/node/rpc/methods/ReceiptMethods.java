@@ -1,5 +1,7 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.api.application.ApplicationLibrary;
+import io.quorate.api.application.Applications;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.json.Parameter;
@@ -18,11 +20,13 @@ import io.quorate.chain.window.TransactionWindow;
 import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.Permissions;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.RpcMethod;
+import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
@@ -45,6 +49,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 
 /** The methods that give proofs which verify offline, such as {@code chain.receipt}. */
 final class ReceiptMethods {
@@ -105,8 +110,9 @@ final class ReceiptMethods {
 
     @RpcFunction(
             value = "chain.receipt",
-            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
-            scope = Scope.READ)
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE, ErrorCode.NO_INSTANCE_KEY},
+            scope = Scope.READ,
+            forLogTokens = true)
     @Doc("A receipt that verifies offline against the genesis file. It proves the current state or the"
             + " absence of a key, the result of a final transaction or, given its expiry, that a"
             + " transaction never executed.")
@@ -125,6 +131,11 @@ final class ReceiptMethods {
             @Doc("with tx, whether to prove the sender and calls too") @Values(fallback = "false") boolean content,
             Arguments call)
             throws RpcException {
+        Rights rights = call.caller().rights();
+        // The kind for logs checks the rights itself.
+        if (tx.isEmpty() && !call.values().hasNonNull("log")) {
+            requireLog(rights, library -> table.flatMap(name -> key.flatMap(row -> library.logOfRow(name, row))));
+        }
         if (table.isPresent()) {
             if (key.isEmpty()) {
                 throw Arguments.invalid("key", "is required with \"table\"");
@@ -160,7 +171,7 @@ final class ReceiptMethods {
             return reads.read(
                     needed,
                     call.caller(),
-                    encoded((state, asOf) -> ofTransaction(tx.get(), expiryMillis, content, state, from)));
+                    encoded((state, asOf) -> ofTransaction(tx.get(), expiryMillis, content, state, from, rights)));
         }
         String kind = table.orElse(ReceiptEntries.KEY);
         String given = key.orElseThrow();
@@ -192,12 +203,36 @@ final class ReceiptMethods {
         }));
     }
 
+    /** Refuses a token that is limited to logs, unless something belongs to one of them. */
+    private static void requireLog(Rights rights, Function<ApplicationLibrary, Optional<String>> logOf)
+            throws RpcException {
+        if (Applications.libraries().stream()
+                .flatMap(library -> logOf.apply(library).stream())
+                .noneMatch(rights.namedLogs()::contains)) {
+            Permissions.requireUnlimited("this chain.receipt", rights);
+        }
+    }
+
+    private static void requireLogs(Rights rights, Transaction transaction) throws RpcException {
+        if (transaction.operations().isEmpty()) {
+            Permissions.requireUnlimited("this chain.receipt", rights);
+        }
+        for (byte[] operation : transaction.operations()) {
+            requireLog(rights, library -> library.logOfOperation(operation));
+        }
+    }
+
     private static StateReads.Query<EncodedReceipt> encoded(StateReads.Query<Receipt> receipt) {
         return (state, asOf) -> EncodedReceipt.of(receipt.of(state, asOf));
     }
 
     private Receipt ofTransaction(
-            TransactionId id, Optional<BlockTime> expiry, boolean content, StateSnapshot state, Optional<Height> from)
+            TransactionId id,
+            Optional<BlockTime> expiry,
+            boolean content,
+            StateSnapshot state,
+            Optional<Height> from,
+            Rights rights)
             throws RpcException {
         Optional<FinalTransaction> found = node.find(id);
         if (found.isEmpty() && TransactionWindow.contains(state, id)) {
@@ -214,6 +249,10 @@ final class ReceiptMethods {
                                     + ". To prove that it never executed, also specify its expiry")
                     .with("txId", id.toString())
                     .asException();
+        }
+        if (rights.isLimitedToLogs()) {
+            requireLogs(
+                    rights, found.get().block().transactions().get(found.get().index()));
         }
         Location location = new Location(found.get().height(), found.get().index());
         ReceiptBuilder.Executed executed = ReceiptBuilder.claim(node.blocks(), location)
@@ -309,7 +348,8 @@ final class ReceiptMethods {
     @RpcFunction(
             value = "chain.proof",
             errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
-            scope = Scope.READ)
+            scope = Scope.READ,
+            forLogTokens = true)
     @Doc("The proof that a block is final, which verifies against the genesis file: a receipt without a claim.")
     EncodedProof proof(
             @Doc("the block's height, from 0") @Values(min = 0) Height height,

@@ -460,6 +460,15 @@ public final class SignedCalls {
                 outcome instanceof Failed failed ? failed.error() : RpcError.of(ErrorCode.OVERLOADED, OPEN_CIRCUIT));
     }
 
+    /** Refuses a call that relies on the newest state, unless this node has it as far as it can tell. Clients then try their next node. */
+    public void requireCurrent() throws RpcException {
+        requireRunning(node);
+        Optional<Rejection> refusal = LagRefusal.of(node).or(() -> LagRefusal.ofOldState(node));
+        if (refusal.isPresent()) {
+            throw TransactionMethods.refused(refusal.get()).asException();
+        }
+    }
+
     /** Refuses a call that would send a transaction from {@code quorate inspect}. */
     public static void requireRunning(NodeService node) throws RpcException {
         if (node.progress() == Progress.STOPPED) {

@@ -320,7 +320,10 @@ public final class RpcServer implements AutoCloseable {
         }
 
         private boolean mayRead(HttpHead head) {
-            return access.refuse(head).isEmpty() && access.identify(head).isPresent();
+            return access.refuse(head).isEmpty()
+                    && access.identify(head)
+                            .filter(caller -> !caller.rights().isLimitedToLogs())
+                            .isPresent();
         }
 
         private static HttpAnswer withCors(HttpAnswer answer, String origin) {

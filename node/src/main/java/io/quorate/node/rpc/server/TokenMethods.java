@@ -57,7 +57,7 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
                     @Values(min = 64, max = 64)
                     Optional<String> sha256,
             @Doc(
-                            "each is read, relay, submit, vote:INSTANCE, write:INSTANCE, append:LOG, append:INSTANCE:LOG, call:MODULE, call:INSTANCE:MODULE, attest:@NAME or admin; required for a new token")
+                            "each is read, read:LOG, relay, submit, vote:INSTANCE, write:INSTANCE, append:LOG, append:INSTANCE:LOG, call:MODULE, call:INSTANCE:MODULE, attest:@NAME or admin; required for a new token")
                     @Values(min = 1, max = 256)
                     Optional<List<String>> scopes,
             @Doc("when the token expires, in milliseconds since 1970")
@@ -156,7 +156,7 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
         return add(token, sha256, call);
     }
 
-    @RpcFunction(value = "session.get", scope = Scope.READ)
+    @RpcFunction(value = "session.get", scope = Scope.READ, forLogTokens = true)
     @Doc("The caller's own session and scopes, by which the dashboard knows who has logged in.")
     Session session(Arguments call) {
         Optional<Token> token = call.caller().rights().token().map(Tokens.Entry::token);
@@ -222,7 +222,8 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
             throw RpcError.of(
                             ErrorCode.STORAGE_FAILED,
                             "the token is revoked only until the node restarts (" + FileErrors.reason(e)
-                                    + "): delete tokens/" + name + ".json in the base path")
+                                    + "): delete the file " + name + ".json or " + name
+                                    + ".limited from tokens in the base path")
                     .asException();
         }
     }

@@ -75,6 +75,9 @@ final class RpcReference {
                 "### " + method.get("name").asString(),
                 Markdown.text(method.get("summary").asString())
                         + (scope.equals("read") ? "" : " Scope: `" + scope + "`.")
+                        + (method.get("tags").findValuesAsString("name").contains("log-tokens")
+                                ? " Open to tokens for logs."
+                                : "")
                         + retry(method.get("name").asString(), scope),
                 Markdown.block("(" + String.join(", ", names) + "): " + type(method.at("/result/schema"))),
                 String.join("\n", own));

@@ -9,10 +9,12 @@ import io.quorate.apps.approvals.client.ApprovalReceipts;
 import io.quorate.apps.approvals.client.ApprovalResult;
 import io.quorate.apps.approvals.client.AttemptJson;
 import io.quorate.apps.approvals.client.VerdictText;
+import io.quorate.apps.log.client.LogEntry;
 import io.quorate.apps.log.client.LogRange;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.approvals.Subjects;
+import io.quorate.modules.log.LogNames;
 import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.TrustedBlock;
@@ -46,7 +48,8 @@ public final class Vectors {
             "missing",
             "range",
             "selection",
-            "entries");
+            "entries",
+            "texts");
 
     private static final Path DIRECTORY = Path.of("../../docs/spec/vectors");
 
@@ -144,8 +147,21 @@ public final class Vectors {
             range.entries()
                     .forEach(entry ->
                             entries.add(entry.index() + ":" + entry.hash().toHex()));
+            if (LogNames.isPrivate(range.log())) {
+                range.entries().forEach(entry -> out.withArray("texts").add(text(entry)));
+            }
         });
         return out;
+    }
+
+    /** An element of a case's {@code texts}. */
+    public static JsonNode text(LogEntry entry) {
+        ObjectNode text = Json.object()
+                .put("data", entry.dataHex().toString())
+                .put("key", entry.entryKeyHex().map(Object::toString).orElse(""));
+        ArrayNode headers = text.putArray("headers");
+        entry.headers().orElse(List.of()).forEach(header -> headers.add(header.name() + "=" + header.valueHex()));
+        return entry.isSealed() ? text.nullNode() : text;
     }
 
     private static ObjectNode verdict(ApprovalResult result) {

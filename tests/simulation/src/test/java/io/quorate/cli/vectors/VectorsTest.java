@@ -4,8 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.google.protobuf.ByteString;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.apps.approvals.client.ApprovalResult;
+import io.quorate.apps.log.secrets.GenerationSecret;
+import io.quorate.apps.log.secrets.ReaderSecret;
 import io.quorate.chain.module.Encoding;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleProof;
@@ -24,6 +27,7 @@ import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Version;
+import io.quorate.modules.proto.LogV3Proto;
 import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
@@ -43,6 +47,7 @@ import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -293,5 +298,45 @@ class VectorsTest {
                 .valueStream()
                 .map(sibling -> Hash.fromHex(sibling.asString()))
                 .toList();
+    }
+
+    @Test
+    void privateEntriesAreSealedAndUnwrappedAsTheVectorsSay() {
+        for (JsonNode vector : Vectors.cases("private-logs")) {
+            Function<String, ByteString> field = name -> ByteString.copyFrom(Vectors.bytes(vector, name));
+            String member = Vectors.text(vector, "member");
+            ReaderSecret key = new ReaderSecret(Vectors.bytes(vector, "seed"));
+            GenerationSecret secret = key.unwrap(
+                            Vectors.text(vector, "log"),
+                            vector.required("generation").asLong(),
+                            member,
+                            field.apply("wrap"))
+                    .orElseThrow();
+            LogV3Proto.Content content =
+                    Encoding.decode(LogV3Proto.Content.getDefaultInstance(), Vectors.bytes(vector, "content"));
+            LogV3Proto.NewEntry sealed = secret.seal(
+                    member,
+                    key,
+                    LogV3Proto.NewEntry.newBuilder()
+                            .setId(Vectors.text(vector, "id"))
+                            .setData(field.apply("data"))
+                            .setEntryKey(field.apply("key"))
+                            .addAllHeaders(content.getHeadersList())
+                            .build(),
+                    Vectors.bytes(vector, "salt"));
+
+            assertThat(List.of(key.publicKey(), secret.check(), sealed.getEntryKey(), sealed.getData()))
+                    .isEqualTo(Stream.of("publicKey", "check", "tag", "envelope")
+                            .map(field)
+                            .toList());
+            assertThat(key.unwrap("other/+log", secret.generation(), member, field.apply("wrap")))
+                    .isEmpty();
+            assertThat(key.unwrap(
+                            Vectors.text(vector, "log"),
+                            secret.generation(),
+                            member,
+                            ByteString.copyFrom(new byte[1_168])))
+                    .isEmpty();
+        }
     }
 }

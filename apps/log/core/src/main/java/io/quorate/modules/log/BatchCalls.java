@@ -55,14 +55,27 @@ public final class BatchCalls {
 
     /** Appends one entry, with a result as {@link LogCalls#append} has. The earlier versions accept it if they know all its fields. */
     public static Operation append(String log, NewEntry entry, Optional<Long> ifIndex, Optional<Long> ifRevision) {
+        Batch.Builder template = Batch.newBuilder().setLog(log);
+        ifIndex.ifPresent(template::setIfIndex);
+        ifRevision.ifPresent(template::setIfRevision);
+        return append(template.build(), entry);
+    }
+
+    /** The same, with the log, the conditions and the generation of a batch. */
+    public static Operation append(Batch template, NewEntry entry) {
         Append.Builder append = Append.newBuilder()
-                .setLog(log)
+                .setLog(template.getLog())
+                .setGeneration(template.getGeneration())
                 .setData(entry.getData())
                 .setId(entry.getId())
                 .setEntryKey(entry.getEntryKey())
                 .addAllHeaders(entry.getHeadersList());
-        ifIndex.ifPresent(append::setIfIndex);
-        ifRevision.ifPresent(append::setIfRevision);
+        if (template.hasIfIndex()) {
+            append.setIfIndex(template.getIfIndex());
+        }
+        if (template.hasIfRevision()) {
+            append.setIfRevision(template.getIfRevision());
+        }
         return operation(Call.newBuilder().setAppend(append));
     }
 
@@ -110,16 +123,27 @@ public final class BatchCalls {
         return batches;
     }
 
-    private static Operation operation(Call.Builder builder) {
+    static Operation operation(Call.Builder builder) {
         Call call = builder.build();
         check(call);
         return Operation.of(LogModule.NAME, call);
+    }
+
+    /** The log of an append or a batch; empty for any other call. */
+    public static Optional<String> appendedLog(Call call) {
+        return call.hasAppend() || call.hasBatch()
+                ? Optional.of(
+                        call.hasBatch()
+                                ? call.getBatch().getLog()
+                                : call.getAppend().getLog())
+                : Optional.empty();
     }
 
     /** The batch that an append stands for. */
     public static Batch asBatch(Append append) {
         Batch.Builder batch = Batch.newBuilder()
                 .setLog(append.getLog())
+                .setGeneration(append.getGeneration())
                 .addEntries(NewEntry.newBuilder()
                         .setData(append.getData())
                         .setId(append.getId())
@@ -144,13 +168,18 @@ public final class BatchCalls {
             case TRIM -> LogCalls.check(call.getTrim());
             case ATTEST -> LogCalls.check(call.getAttest());
             case ATTEST_AGAIN -> LogCalls.check(call.getAttestAgain());
-            case SHARE -> LogCalls.check(call.getShare());
+            case SHARE -> LogCalls.checkPlain(call.getShare());
+            case SHARE_PRIVATE -> PrivacyCalls.check(call.getSharePrivate());
+            case GRANT -> PrivacyCalls.check(call.getGrant());
+            case REQUEST_KEYS -> PrivacyCalls.check(call.getRequestKeys());
+            case PUBLISH_KEY -> PrivacyCalls.check(call.getPublishKey());
             case KIND_NOT_SET -> throw new IllegalArgumentException("the call is empty");
         }
     }
 
     private static void check(Batch batch) {
-        LogNames.require(batch.getLog());
+        boolean isPrivate = LogNames.isPrivate(LogNames.require(batch.getLog()));
+        require(isPrivate || batch.getGeneration() == 0, "only a private log has generations");
         require(
                 batch.getEntriesCount() >= 1 && batch.getEntriesCount() <= MAX_ENTRIES,
                 "a batch has 1 to " + MAX_ENTRIES + " entries");
@@ -162,7 +191,11 @@ public final class BatchCalls {
         }
         Set<String> ids = new LinkedHashSet<>();
         for (NewEntry entry : batch.getEntriesList()) {
-            checkContent(entry);
+            if (isPrivate) {
+                PrivacyCalls.checkSealed(entry, batch.getGeneration());
+            } else {
+                checkContent(entry);
+            }
             require(batch.hasNumbering() || entry.getGap() == 0, "only the entries of a producer have numbers");
             if (!entry.getId().isEmpty()) {
                 require(!batch.hasNumbering(), "the entries of a producer have no ids");
@@ -235,7 +268,7 @@ public final class BatchCalls {
         return LogCalls.requireId(id, MAX_ID_BYTES);
     }
 
-    private static void require(boolean holds, String otherwise) {
+    static void require(boolean holds, String otherwise) {
         if (!holds) {
             throw new IllegalArgumentException(otherwise);
         }

@@ -134,6 +134,11 @@ final class BatchRules {
     private boolean admit() {
         sharedLog = LogAccess.requireMemberIfShared(context, log);
         if (sharedLog.isEmpty()) {
+            if (LogNames.isPrivate(log)) {
+                PrivacyRules.requireGeneration(context, log, batch.getGeneration());
+            } else if (row.isEmpty()) {
+                PrivacyRules.requireNoTwin(context, log);
+            }
             terms = LogTerms.requireWriter(context, log);
             if (batch.hasIfRevision() && batch.getIfRevision() != terms.getRevision()) {
                 throw LogFailuresV2.TERMS_CHANGED.reject(terms.getRevision());

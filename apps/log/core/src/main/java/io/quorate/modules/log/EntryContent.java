@@ -19,7 +19,12 @@ public final class EntryContent {
         return entry.getHeadersCount() == 0 ? content : content.addAllHeaders(entry.getHeadersList());
     }
 
-    public static boolean matches(Entry entry, NewEntry content) {
+    /** A private entry is encrypted anew for each attempt, so this compares its digest. Both must then have an id. */
+    public static boolean matches(String log, Entry entry, NewEntry content) {
+        if (LogNames.isPrivate(log)) {
+            return digestInEnvelope(entry.getData(), entry.getId())
+                    .equals(digestInEnvelope(content.getData(), content.getId()));
+        }
         return entry.getData().equals(content.getData())
                 && entry.getEntryKey().equals(content.getEntryKey())
                 && entry.getHeadersList().equals(content.getHeadersList());
@@ -30,7 +35,18 @@ public final class EntryContent {
         return content.getEntryKey().isEmpty() && content.getHeadersCount() == 0;
     }
 
-    static ByteString digest(StateReader meter, NewEntry.Builder content) {
+    private static ByteString digestInEnvelope(ByteString data, String id) {
+        return Envelope.of(data, id).orElseThrow().digest();
+    }
+
+    /** @param content of an entry with an id */
+    static ByteString digest(StateReader meter, String log, NewEntry.Builder content) {
+        if (LogNames.isPrivate(log)) {
+            return ByteString.copyFrom(Sha256.hash(
+                            TAG,
+                            digestInEnvelope(content.getData(), content.getId()).toByteArray())
+                    .toBytes());
+        }
         byte[] encoded = content.clearId().clearGap().build().toByteArray();
         meter.chargeWork((long) AppendRules.WORK_PER_BYTE * encoded.length);
         return ByteString.copyFrom(Sha256.hash(TAG, encoded).toBytes());

@@ -76,19 +76,27 @@ public final class LogCalls {
      */
     public static Operation share(String log, List<String> writers, Duration retention, boolean expire) {
         return operation(Call.newBuilder()
-                .setShare(Share.newBuilder()
-                        .setLog(log)
-                        .addAllWriters(writers)
-                        .setRetentionMillis(retention.toMillis())
-                        .setExpire(expire))
+                .setShare(terms(log, writers, retention, expire))
                 .build());
+    }
+
+    /** The checked terms of {@link #share}, which may be those of a private log. */
+    public static Share terms(String log, List<String> writers, Duration retention, boolean expire) {
+        Share terms = Share.newBuilder()
+                .setLog(log)
+                .addAllWriters(writers)
+                .setRetentionMillis(retention.toMillis())
+                .setExpire(expire)
+                .build();
+        check(terms);
+        return terms;
     }
 
     /** Deletes a bounded number of the entries below an index. The result says whether to call it again. */
     public static Operation trim(String log, long before) {
-        return operation(Call.newBuilder()
-                .setTrim(Trim.newBuilder().setLog(log).setBefore(before))
-                .build());
+        Trim trim = Trim.newBuilder().setLog(log).setBefore(before).build();
+        check(trim);
+        return Operation.of(LogModule.NAME, Call.newBuilder().setTrim(trim).build());
     }
 
     /**
@@ -128,7 +136,7 @@ public final class LogCalls {
     static void check(LogProto.Call call) {
         switch (call.getKindCase()) {
             case APPEND -> check(call.getAppend());
-            case TRIM -> check(call.getTrim());
+            case TRIM -> checkPlain(call.getTrim());
             case ATTEST -> check(call.getAttest());
             case ATTEST_AGAIN -> check(call.getAttestAgain());
             case KIND_NOT_SET -> throw new IllegalArgumentException("the call is empty");
@@ -138,10 +146,10 @@ public final class LogCalls {
     static void check(Call call) {
         switch (call.getKindCase()) {
             case APPEND -> check(call.getAppend());
-            case TRIM -> check(call.getTrim());
+            case TRIM -> checkPlain(call.getTrim());
             case ATTEST -> check(call.getAttest());
             case ATTEST_AGAIN -> check(call.getAttestAgain());
-            case SHARE -> check(call.getShare());
+            case SHARE -> checkPlain(call.getShare());
             case KIND_NOT_SET -> throw new IllegalArgumentException("the call is empty");
         }
     }
@@ -169,6 +177,16 @@ public final class LogCalls {
         if (revision < 1) {
             throw new IllegalArgumentException("a revision is at least 1, not " + revision);
         }
+    }
+
+    private static void checkPlain(Trim trim) {
+        LogNames.requirePlain(trim.getLog());
+        check(trim);
+    }
+
+    static void checkPlain(Share share) {
+        LogNames.requirePlain(share.getLog());
+        check(share);
     }
 
     static void check(Trim trim) {
@@ -200,7 +218,7 @@ public final class LogCalls {
     }
 
     private static void check(Append append) {
-        LogNames.require(append.getLog());
+        LogNames.requirePlain(append.getLog());
         int length = append.getData().size();
         if (length > MAX_DATA_BYTES) {
             throw new IllegalArgumentException("an entry has at most " + MAX_DATA_BYTES + " bytes, not " + length);

@@ -203,7 +203,7 @@ public final class LogEntries {
     private Use confirmed(LogIndexes.Hit hit, byte[] fingerprint) {
         if (hit.index() < head.getOldest() && !hit.digest().isEmpty()) {
             return new Used(
-                    hit.index(), content -> hit.digest().equals(EntryContent.digest(state, content.toBuilder())));
+                    hit.index(), content -> hit.digest().equals(EntryContent.digest(state, log, content.toBuilder())));
         }
         Entry entry = Optional.of(hit.index())
                 .filter(this::isInTree)
@@ -212,6 +212,6 @@ public final class LogEntries {
                         Arrays.equals(fingerprint, LogIndexes.fingerprint(log, found.getMember(), found.getId())))
                 .orElseThrow(() ->
                         state.damaged("the index of ids does not match entry " + hit.index() + " of the log " + log));
-        return new Used(hit.index(), content -> EntryContent.matches(entry, content));
+        return new Used(hit.index(), content -> EntryContent.matches(log, entry, content));
     }
 }

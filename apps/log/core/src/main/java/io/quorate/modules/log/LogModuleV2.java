@@ -72,7 +72,7 @@ public final class LogModuleV2 implements ChainModule<Settings, Call, Result, Qu
             case ATTEST_AGAIN -> converted(AttestRules.execute(context, call.getAttestAgain(), false));
             case SHARE ->
                 Result.newBuilder()
-                        .setShared(ShareRules.execute(context, call.getShare()))
+                        .setShared(ShareRules.execute(context, call.getShare(), false))
                         .build();
             case KIND_NOT_SET -> throw new IllegalStateException("the call was not checked");
         };

@@ -12,6 +12,7 @@ import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.ReadContext;
+import io.quorate.chain.module.StateReader;
 import io.quorate.chain.module.Store;
 import io.quorate.chain.module.Table;
 import io.quorate.chain.module.WriteContext;
@@ -25,6 +26,7 @@ import io.quorate.modules.proto.LogV3Proto.Call;
 import io.quorate.modules.proto.LogV3Proto.Placed;
 import io.quorate.modules.proto.LogV3Proto.Result;
 import io.quorate.modules.proto.LogV3Proto.Settings;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ModuleSpec;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +34,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Version 3 of the ordered logs. It keeps new entries outside the state tree, and adds batches, producers, keys and headers. It reads the
+ * Version 3 of the ordered logs. It keeps new entries outside the state tree, and adds batches, producers, keys, headers and private logs. It reads the
  * state of the earlier versions as it is. See log.md.
  */
 public final class LogModuleV3 implements ChainModule<Settings, Call, Result, Query>, OrderedCalls, RecordKeeper {
@@ -50,7 +52,15 @@ public final class LogModuleV3 implements ChainModule<Settings, Call, Result, Qu
                     Query.getDefaultInstance())
             .withTables(Stream.concat(
                             LogModuleV2.SCHEMA.tables().stream(),
-                            Stream.of(LogTables.PRODUCERS, LogTables.EDGES, LogTables.LAPSES, LogTables.QUEUE))
+                            Stream.of(
+                                    LogTables.PRODUCERS,
+                                    LogTables.EDGES,
+                                    LogTables.LAPSES,
+                                    LogTables.QUEUE,
+                                    PrivacyTables.READERS,
+                                    PrivacyTables.PRIVACY,
+                                    PrivacyTables.GENERATIONS,
+                                    PrivacyTables.WRAPS))
                     .toArray(Table<?>[]::new))
             .withFailures(LogFailuresV3.all());
 
@@ -83,6 +93,12 @@ public final class LogModuleV3 implements ChainModule<Settings, Call, Result, Qu
         BatchCalls.check(call);
     }
 
+    /** A failed transaction is stored too, so plain text that was meant for a private log must not get into a block. */
+    @Override
+    public void admit(StateReader state, BlockTime time, List<Call> calls) {
+        calls.forEach(call -> BatchCalls.appendedLog(call).ifPresent(log -> PrivacyRules.requireNoTwin(state, log)));
+    }
+
     @Override
     public Result execute(CallContext given, Call call) {
         BuiltInCall context = BuiltInCall.of(given);
@@ -99,12 +115,24 @@ public final class LogModuleV3 implements ChainModule<Settings, Call, Result, Qu
                 Result.newBuilder().setTrimmed(trim(context, call.getTrim())).build();
             case ATTEST -> attested(AttestRules.execute(context, call.getAttest(), true));
             case ATTEST_AGAIN -> attested(AttestRules.execute(context, call.getAttestAgain(), false));
-            case SHARE ->
-                Result.newBuilder()
-                        .setShared(ShareRules.execute(context, call.getShare()))
-                        .build();
+            case SHARE -> {
+                PrivacyRules.requireNoTwin(context, call.getShare().getLog());
+                yield shared(ShareRules.execute(context, call.getShare(), false));
+            }
+            case SHARE_PRIVATE -> shared(PrivacyRules.share(context, call.getSharePrivate()));
+            case GRANT -> stored(PrivacyRules.grant(context, call.getGrant()));
+            case REQUEST_KEYS -> stored(PrivacyRules.requestKeys(context, call.getRequestKeys()));
+            case PUBLISH_KEY -> stored(PrivacyRules.publishKey(context, call.getPublishKey()));
             case KIND_NOT_SET -> throw new IllegalStateException("the call was not checked");
         };
+    }
+
+    private static Result shared(long revision) {
+        return Result.newBuilder().setShared(revision).build();
+    }
+
+    private static Result stored(long count) {
+        return Result.newBuilder().setStored(count).build();
     }
 
     private static Result append(BuiltInCall context, Batch batch) {

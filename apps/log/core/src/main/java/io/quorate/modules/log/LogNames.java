@@ -3,12 +3,25 @@ package io.quorate.modules.log;
 import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.Names;
 
-/** The names of logs: {@code member/name} for a member's own log, and {@code @name} for a shared one (log.md, Logs). */
+/** The names of logs: {@code member/name} for a member's own log, {@code member/+name} if that is private, and {@code @name} for a shared one (log.md, Logs). */
 public final class LogNames {
     /** Maximum length of a full name. */
     public static final int MAX_LENGTH = 2 * Identifiers.MAX_LENGTH + 1;
 
+    private static final String PRIVATE_MARK = "+";
+
     private LogNames() {}
+
+    /** Whether a name, which may be short, is that of a private log. */
+    public static boolean isPrivate(String log) {
+        return Names.local(log).startsWith(PRIVATE_MARK);
+    }
+
+    /** The full name of an own log that differs from this one only by the mark of privacy. At most one of the two exists. */
+    public static String twin(String log) {
+        String name = Names.local(log);
+        return Names.of(Names.member(log).orElseThrow(), isPrivate(log) ? name.substring(1) : PRIVATE_MARK + name);
+    }
 
     public static boolean isShared(String log) {
         return log.startsWith("@");
@@ -55,6 +68,24 @@ public final class LogNames {
             Identifiers.require("the name of a shared log, after the @,", log.substring(1));
             return log;
         }
-        return Names.requireFull("a log", log);
+        if (!isPrivate(log)) {
+            return Names.requireFull("a log", log);
+        }
+        Names.requireFull("a private log, after the +,", twin(log));
+        if (Names.local(log).length() > Identifiers.MAX_LENGTH) {
+            throw new IllegalArgumentException(
+                    "the name of a private log has at most " + Identifiers.MAX_LENGTH + " characters with its +");
+        }
+        return log;
+    }
+
+    /** Like {@link #require}, for a call that cannot name a private log. */
+    static String requirePlain(String log) {
+        if (isPrivate(require(log))) {
+            throw new IllegalArgumentException(
+                    log
+                            + " is the name of a private log, which needs version 3 of the module and the methods of a reader's node");
+        }
+        return log;
     }
 }

@@ -22,8 +22,12 @@ final class ShareRules {
 
     private ShareRules() {}
 
-    /** Returns the revision of the log's terms after the call. */
-    static long execute(CallContext context, Share share) {
+    /**
+     * Returns the revision of the log's terms after the call.
+     *
+     * @param changesReaders makes it a change, even if the terms stay the same
+     */
+    static long execute(CallContext context, Share share, boolean changesReaders) {
         String log = share.getLog();
         if (!context.isOperator() || !LogNames.isOwnedBy(context.member(), log)) {
             throw LogFailuresV2.NOT_THE_OWNER.reject();
@@ -35,7 +39,7 @@ final class ShareRules {
         }
         Log head = context.get(LogTables.LOGS, log).orElseGet(() -> create(context, log));
         Terms before = context.getOrDefault(LogTables.TERMS, log);
-        if (isInForce(share, before)) {
+        if (!changesReaders && isInForce(share, before)) {
             return before.getRevision();
         }
         Terms after = Terms.newBuilder()

@@ -100,7 +100,8 @@ final class TreeTrimmer {
         KeptId id = KeptId.newBuilder()
                 .setFingerprint(ByteString.copyFrom(fingerprint))
                 .setIndex(entry.getIndex())
-                .setDigest(EntryContent.digest(context, EntryContent.of(entry)))
+                .setDigest(
+                        EntryContent.digest(context, log, EntryContent.of(entry).setId(entry.getId())))
                 .build();
         LogIndexes.keepId(side, id);
         if (kept.addIds(id).getIdsCount() == MAX_IDS_PER_LAPSE) {

@@ -106,12 +106,7 @@ public record AppendTransaction(String log, List<NewEntry> entries, List<Operati
 
     /** The entries that an executed operation has sent to a log. Those of a producer have the ids that it gives them, and no gaps. */
     public static List<LogV3Proto.NewEntry> entriesOf(byte[] operation, String log) {
-        if (!Operation.isFor(LogModule.NAME, operation)) {
-            return List.of();
-        }
-        LogV3Proto.Call call = Encoding.decode(
-                LogModuleV3.SCHEMA.call(),
-                Operation.envelope(operation).getCall().toByteArray());
+        LogV3Proto.Call call = callOf(operation).orElse(LogV3Proto.Call.getDefaultInstance());
         LogV3Proto.Batch batch = call.hasAppend() ? BatchCalls.asBatch(call.getAppend()) : call.getBatch();
         List<LogV3Proto.NewEntry> entries = new ArrayList<>();
         long sequence = batch.getNumbering().getPrevious();
@@ -129,5 +124,18 @@ public record AppendTransaction(String log, List<NewEntry> entries, List<Operati
                             : entry);
         }
         return entries;
+    }
+
+    /**
+     * The call in an operation of any version of the module; empty for another module.
+     *
+     * @throws IllegalArgumentException if it is malformed
+     */
+    public static Optional<LogV3Proto.Call> callOf(byte[] operation) {
+        return Operation.isFor(LogModule.NAME, operation)
+                ? Optional.of(Encoding.decode(
+                        LogModuleV3.SCHEMA.call(),
+                        Operation.envelope(operation).getCall().toByteArray()))
+                : Optional.empty();
     }
 }

@@ -41,13 +41,17 @@ public final class LogAnswers {
 
     /** The same for what version 3 has added. */
     public static final String NO_BATCHES =
-            "keys, headers, producers and ids of more than 64 bytes need version 3 of the module log:"
+            "keys, headers, producers, private logs and ids of more than 64 bytes need version 3 of the module log:"
                     + " the members of this chain can upgrade it with quorate proposal new --upgrade NAME --built-in log=3";
 
     /** The message of the error with the code {@code SEQUENCE_USED}. */
     public static final String SEQUENCE_USED =
             "the producer has gone beyond the number before this entry, but the log has no entry with its number:"
                     + " that was appended and has been deleted, or was left out, or is still to come. Go on after the producer's last number";
+
+    /** The message of the error with the code {@code NOT_A_READER}. */
+    public static final String NOT_A_READER =
+            "this node's member is not a reader of the private log: use a node of your member, or ask the log's owner to add it with quorate log share --readers";
 
     private static final String LOG = "the log's full name";
     private static final String CREATED = "true if this call has created the log; otherwise absent";
@@ -294,13 +298,36 @@ public final class LogAnswers {
             @Doc("the block that executed this call") Height height,
             @Doc("this call's transaction") TransactionId txId) {}
 
+    /** The outcome of a call that gives a reader the earlier entries of a private log. */
+    public record Granted(
+            @Doc(LOG) String log,
+            @Doc("the member that may now read them") String reader,
+
+            @Doc("how many generations this call has granted")
+            long generations,
+
+            @Doc("how many of those that have entries this node cannot read itself")
+            long unreadable,
+
+            @Doc("whether the same call would grant further ones")
+            boolean more) {}
+
+    /** A member's reader key. */
+    public record PublishedKey(
+            @Doc("the member") String member,
+            @Doc("the SHA-256 hash of the public key") Bytes keyHash,
+            @Doc("whether this call has published it") boolean isNew) {}
+
     /** One log. */
     public record LogDetails(
             @Doc("the log") ListedLog log,
             @Doc(AsOf.DOC) AsOf asOf,
 
             @Doc("the version of the module log; absent only from a node of 0.7.0")
-            Optional<Integer> moduleVersion) {
+            Optional<Integer> moduleVersion,
+
+            @Doc("for a private log, the member as which this node appends and reads for the caller")
+            Optional<String> member) {
         /** Whether the chain has version 3 of the module, or a later one. */
         public boolean hasBatches() {
             return moduleVersion
@@ -360,7 +387,13 @@ public final class LogAnswers {
 
             @Doc(
                     "if earlier entries have a longer retention time, the time until which they keep new ones from being deleted")
-            Optional<Long> keptUntilMillis) {
+            Optional<Long> keptUntilMillis,
+
+            @Doc("the members that may read the new entries of a private log; absent for any other")
+            Optional<List<String>> readers,
+
+            @Doc("the generation of a private log, which rises with each change of its readers")
+            Optional<Long> generation) {
         /** Whether an own log was created, by an append or by its terms. */
         public boolean exists() {
             return newest > 0 || revision.isPresent();

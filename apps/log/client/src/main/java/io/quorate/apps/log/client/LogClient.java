@@ -154,7 +154,7 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
             return false;
         }
         if (index >= head.orElseThrow().getOldest()
-                && read(log, index, 1, Duration.ZERO).entries().stream()
+                && read(new AboutLog(log, index, 1), Duration.ZERO).entries().stream()
                         .noneMatch(entry ->
                                 entry.member().equals(member) && entry.id().equals(Optional.of(id)))) {
             throw new UnprovenException(
@@ -213,7 +213,7 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
     }
 
     /**
-     * Reads consecutive entries. The page is empty only if the log ends before {@code from}. In a verified page, the
+     * Reads consecutive entries, in plain text if the log is private. The page is empty only if the log ends before {@code from}. In a verified page, the
      * verifier's maximum age takes the place of {@link AsOf#stale}, which is false.
      *
      * @param from at least 1. If that entry was trimmed, the error's {@code data("oldest")} is the oldest index. With a
@@ -225,7 +225,7 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
      */
     public EntryPage read(String log, long from, int limit, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {
-        return read(new AboutLog(log, from, limit), wait);
+        return read(new AboutLog(log, from, limit).disclosed(), wait);
     }
 
     /**
@@ -237,12 +237,14 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
     public EntryPage readByKey(String log, Bytes key, Optional<Long> from, int limit, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {
         BatchCalls.requireKey(key.length());
-        return read(new AboutLog(log, from, Math.min(limit, LogAnswers.MAX_PAGE), Optional.of(key)), wait);
+        return read(
+                new AboutLog(log, from, Math.min(limit, LogAnswers.MAX_PAGE), Optional.of(key), false).disclosed(),
+                wait);
     }
 
     /** Like {@link #read(String, long, int, Duration)}, from the oldest entry that the log has when the request arrives. It does not wait. */
     public EntryPage readOldest(String log, int limit) throws RpcErrorException, IOException, InterruptedException {
-        return read(new AboutLog(log, Optional.empty(), limit), Duration.ZERO);
+        return read(new AboutLog(log, Optional.empty(), limit).disclosed(), Duration.ZERO);
     }
 
     /**
@@ -258,7 +260,8 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
                 .orElseThrow(() -> error);
     }
 
-    private EntryPage read(AboutLog about, Duration wait) throws RpcErrorException, IOException, InterruptedException {
+    /** Like {@link #read(String, long, int, Duration)}, for any selection. A private log stays encrypted, unless that asks for its plain text. */
+    public EntryPage read(AboutLog about, Duration wait) throws RpcErrorException, IOException, InterruptedException {
         if (verifier.isEmpty()) {
             return ask(about, wait);
         }
@@ -288,7 +291,7 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
         try {
             if (!wait.isZero()) {
                 // The answer only ends the wait. A node that hides an entry here must still prove where the log ends.
-                ObjectNode parameters = readParameters(about.log(), about.from(), 1, wait);
+                ObjectNode parameters = readParameters(new AboutLog(about.log(), about.from(), 1), wait);
                 client.call("log.read", parameters, wait.multipliedBy(2), Unread.class);
             }
             return verifier.orElseThrow().prove(about, LogClient::reportsDeletion);
@@ -331,26 +334,27 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
         }
     }
 
-    private static ObjectNode readParameters(String log, Optional<Long> from, int limit, Duration wait) {
-        ObjectNode parameters =
-                Json.object().put("log", log).put("limit", limit).put("waitMillis", wait.toMillis());
-        from.ifPresent(index -> parameters.put("from", index));
-        return parameters;
+    private static ObjectNode readParameters(AboutLog about, Duration wait) {
+        ObjectNode parameters = Json.object()
+                .put("log", about.log())
+                .put("limit", about.limit())
+                .put("waitMillis", wait.toMillis());
+        about.from().ifPresent(index -> parameters.put("from", index));
+        about.key().ifPresent(key -> parameters.set("entryKeyHex", Json.parameter(key.toBytes())));
+        return LogNames.isPrivate(about.log()) ? parameters.put("disclose", about.disclose()) : parameters;
     }
 
     private EntryPage ask(AboutLog about, Duration wait) throws RpcErrorException, IOException, InterruptedException {
         String log = about.log();
-        ObjectNode parameters = readParameters(log, about.from(), about.limit(), wait);
-        about.key().ifPresent(key -> parameters.set("entryKeyHex", Json.parameter(key.toBytes())));
         // Of several nodes, the first gets only half of the call's time.
-        EntryPage page = client.call("log.read", parameters, wait.multipliedBy(2), EntryPage.class);
+        EntryPage page = client.call("log.read", readParameters(about, wait), wait.multipliedBy(2), EntryPage.class);
         List<LogEntry> entries = page.entries();
         long first = about.from().orElse(page.oldest());
         boolean isOtherLog = !LogNames.isShort(log) && !page.log().equals(log);
         if (isOtherLog
                 || entries.size() > about.limit()
                 || !(about.key().isPresent()
-                        ? isSelection(page, first, about.key())
+                        ? isSelection(page, first, about)
                         : LogRange.areConsecutive(entries, LogEntry::index, first)
                                 && page.next() == first + entries.size())) {
             throw new IOException("the node's entries do not match the request: try another node");
@@ -358,10 +362,10 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
         return page;
     }
 
-    private static boolean isSelection(EntryPage page, long first, Optional<Bytes> key) {
+    private static boolean isSelection(EntryPage page, long first, AboutLog about) {
         long next = first;
         for (LogEntry entry : page.entries()) {
-            if (entry.index() < next || !entry.entryKeyHex().equals(key)) {
+            if (entry.index() < next || !about.mayHaveTheKey(entry)) {
                 return false;
             }
             next = entry.index() + 1;

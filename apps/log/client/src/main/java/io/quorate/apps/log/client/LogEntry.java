@@ -5,8 +5,10 @@ import io.quorate.api.json.Values;
 import io.quorate.api.text.Utf8Text;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.log.HashedEntry;
+import io.quorate.modules.log.LogNames;
 import io.quorate.modules.log.ProducerNames;
 import io.quorate.modules.proto.LogProto.Entry;
+import io.quorate.modules.proto.LogV3Proto.Content;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
@@ -40,14 +42,26 @@ public record LogEntry(
 
         @Doc("its headers, if any, in their order") Optional<List<EntryHeader>> headers,
         @Doc("the producer that appended it, if any") Optional<String> producer,
-        @Doc("the number that the producer has given it") Optional<Long> sequence) {
+        @Doc("the number that the producer has given it") Optional<Long> sequence,
+
+        @Doc(
+                "true if it is a private entry that was not decrypted, so that its data and key are ciphertext; otherwise absent")
+        Optional<Boolean> sealed) {
     /**
      * Converts a stored entry.
      *
+     * @param disclosed the plain text, if it is a private entry that was decrypted
      * @throws IllegalArgumentException if its height or time is negative
      */
-    public static LogEntry of(HashedEntry hashed) {
-        Entry row = hashed.entry();
+    static LogEntry of(String log, HashedEntry hashed, Optional<Content> disclosed) {
+        Entry row = disclosed
+                .map(plain -> hashed.entry().toBuilder()
+                        .setData(plain.getData())
+                        .setEntryKey(plain.getEntryKey())
+                        .clearHeaders()
+                        .addAllHeaders(plain.getHeadersList())
+                        .build())
+                .orElse(hashed.entry());
         Optional<Bytes> key = row.getEntryKey().isEmpty()
                 ? Optional.empty()
                 : Optional.of(Bytes.of(row.getEntryKey().toByteArray()));
@@ -73,6 +87,12 @@ public record LogEntry(
                                         Bytes.of(header.getValue().toByteArray())))
                                 .toList()),
                 producer,
-                producer.map(_ -> row.getSequence()));
+                producer.map(_ -> row.getSequence()),
+                disclosed.isEmpty() && LogNames.isPrivate(log) ? Optional.of(true) : Optional.empty());
+    }
+
+    /** Whether it is a private entry that was not decrypted. If the reader has asked for that, its writer has appended something unreadable. */
+    public boolean isSealed() {
+        return sealed.orElse(false);
     }
 }

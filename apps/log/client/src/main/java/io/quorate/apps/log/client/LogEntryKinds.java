@@ -3,6 +3,7 @@ package io.quorate.apps.log.client;
 import io.quorate.api.application.EntryKinds;
 import io.quorate.api.text.Quoted;
 import io.quorate.modules.log.LogEntries;
+import io.quorate.modules.log.LogNames;
 import io.quorate.modules.log.LogTables;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.protobuf.StrictReader;
@@ -46,6 +47,24 @@ final class LogEntryKinds implements EntryKinds {
                             LogRange.decode(values.getLast()).getIndex(),
                             LogTables.runningHash(values.getLast()),
                             run.siblings());
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public boolean opens(Receipt.Entry row, Receipt.Run run) {
+        try {
+            return row.kind().equals(LogTables.LOGS.toString())
+                    && LogNames.isPrivate(row.name())
+                    && IntStream.range(0, run.values().size())
+                            .allMatch(at -> run.opening(at)
+                                    .map(opening -> EntryCipher.open(
+                                                    row.name(),
+                                                    LogRange.decode(run.values().get(at)),
+                                                    opening)
+                                            .isPresent())
+                                    .orElse(true));
         } catch (IllegalArgumentException e) {
             return false;
         }

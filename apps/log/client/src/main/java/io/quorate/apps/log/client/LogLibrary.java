@@ -3,15 +3,18 @@ package io.quorate.apps.log.client;
 import com.google.protobuf.Message;
 import io.quorate.api.application.ApplicationLibrary;
 import io.quorate.api.application.EntryKinds;
+import io.quorate.api.application.Screening;
 import io.quorate.api.application.SettingsDifference;
 import io.quorate.api.rpc.CallMeaning;
 import io.quorate.api.rpc.MethodKind;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Names;
+import io.quorate.modules.log.BatchCalls;
 import io.quorate.modules.log.LogModule;
 import io.quorate.modules.log.LogModuleV2;
 import io.quorate.modules.log.LogModuleV3;
 import io.quorate.modules.log.LogNames;
+import io.quorate.modules.log.LogTables;
 import io.quorate.modules.proto.LogProto;
 import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;
@@ -68,6 +71,32 @@ public final class LogLibrary implements ApplicationLibrary {
         return method.equals("log.appendBatch")
                 || method.equals("log.openProducer")
                 || (method.equals("log.append") && parameters.path("id").isString());
+    }
+
+    @Override
+    public Optional<Screening> screening(String method, JsonNode parameters) {
+        return ReaderScreening.of(method, parameters);
+    }
+
+    @Override
+    public Optional<String> logOfRow(String table, String key) {
+        if (table.equals(LogTables.IDS.toString())) {
+            String[] parts = key.split("/", 3);
+            return Optional.of(LogNames.isShared(key) || parts.length < 3 ? parts[0] : Names.of(parts[0], parts[1]));
+        }
+        return Optional.of(key).filter(_ -> table.equals(LogTables.LOGS.toString()));
+    }
+
+    @Override
+    public Optional<String> logOfOperation(byte[] operation) {
+        try {
+            return AppendTransaction.callOf(operation)
+                    .flatMap(call -> call.hasOpenProducer()
+                            ? Optional.of(call.getOpenProducer().getLog())
+                            : BatchCalls.appendedLog(call));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty(); // a block may hold a malformed call
+        }
     }
 
     @Override

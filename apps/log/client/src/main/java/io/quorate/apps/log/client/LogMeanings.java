@@ -3,6 +3,7 @@ package io.quorate.apps.log.client;
 import com.google.protobuf.Message;
 import io.quorate.api.rpc.CallMeaning;
 import io.quorate.chain.module.Encoding;
+import io.quorate.modules.log.BatchCalls;
 import io.quorate.modules.proto.LogProto;
 import io.quorate.modules.proto.LogV2Proto;
 import io.quorate.modules.proto.LogV3Proto;
@@ -21,10 +22,7 @@ final class LogMeanings {
         return Optional.of(meaning(
                 upgraded(result, LogV3Proto.Result.getDefaultInstance()),
                 call.map(known -> upgraded(known, LogV3Proto.Call.getDefaultInstance()))
-                        .filter(known -> known.hasAppend() || known.hasBatch())
-                        .map(known -> known.hasBatch()
-                                ? known.getBatch().getLog()
-                                : known.getAppend().getLog())));
+                        .flatMap(BatchCalls::appendedLog)));
     }
 
     /** Each message of a version extends the one of the version before it. */
@@ -65,7 +63,7 @@ final class LogMeanings {
             case OVERTAKEN ->
                 CallMeaning.repetition(
                         "Nothing was appended: the producer has reached the number " + result.getOvertaken() + ".");
-            case TRIMMED, SHARED, OPENED, KIND_NOT_SET -> CallMeaning.success();
+            case TRIMMED, SHARED, OPENED, STORED, KIND_NOT_SET -> CallMeaning.success();
         };
     }
 

@@ -14,9 +14,11 @@ final class LogMethodKinds {
             case "log.attest" -> MethodKind.SIGNED_WRITE;
             case "log.find" -> MethodKind.READ;
             case "log.get" -> MethodKind.READ;
+            case "log.grant" -> MethodKind.SIGNED_WRITE;
             case "log.list" -> MethodKind.READ;
             case "log.locate" -> MethodKind.READ;
             case "log.openProducer" -> MethodKind.SIGNED_WRITE;
+            case "log.publishKey" -> MethodKind.SIGNED_WRITE;
             case "log.read" -> MethodKind.READ;
             case "log.share" -> MethodKind.SIGNED_WRITE;
             case "log.trim" -> MethodKind.SIGNED_WRITE;

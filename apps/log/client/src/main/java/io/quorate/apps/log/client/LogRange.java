@@ -15,6 +15,7 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  *
  * @param oldest the lowest index that was not trimmed
  * @param newest the index of the last append; 0 if there was none
- * @param entries consecutive entries, unless they are a {@linkplain #selection selection}; none if the receipt only says where the log ends. Each is hashed anew when it is
+ * @param entries consecutive entries, unless they are a {@linkplain #selection selection}; none if the receipt only says where the log ends. Each is hashed and decrypted anew when it is
  *     read, so that a check of the bounds costs little
  * @param previousHash the running hash before the first of these entries or, if there is none, after the log's newest one
  */
@@ -52,14 +53,14 @@ public record LogRange(String log, long oldest, long newest, List<LogEntry> entr
             ByteString previous =
                     rows.isEmpty() ? head.getHash() : rows.getFirst().entry().getPreviousHash();
             return Optional.of(new LogRange(
-                    log, head.getOldest(), head.getNewest(), lazily(rows), Bytes.of(previous.toByteArray())));
+                    log, head.getOldest(), head.getNewest(), lazily(log, rows), Bytes.of(previous.toByteArray())));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Row(Entry entry, byte[] encoded) {
+    private record Row(Entry entry, byte[] encoded, Optional<byte[]> opening) {
         long index() {
             return entry.getIndex();
         }
@@ -67,7 +68,11 @@ public record LogRange(String log, long oldest, long newest, List<LogEntry> entr
 
     private static List<Row> ofTable(String log, Receipt.Entries claim) {
         Receipt.Entry last = claim.entries().get(1);
-        List<Row> rows = consecutive(Stream.concat(claim.predecessors().stream(), last.value().stream()), 0);
+        List<Row> rows = consecutive(
+                Stream.concat(claim.predecessors().stream(), last.value().stream())
+                        .toList(),
+                _ -> Optional.empty(),
+                0);
         require(last.value().isPresent()
                 && About.isEntry(
                         last,
@@ -80,13 +85,17 @@ public record LogRange(String log, long oldest, long newest, List<LogEntry> entr
         List<Row> rows = new ArrayList<>();
         for (Receipt.Run run : claim.runs()) {
             rows.addAll(consecutive(
-                    run.values().stream(), rows.isEmpty() ? 0 : rows.getLast().index()));
+                    run.values(),
+                    run::opening,
+                    rows.isEmpty() ? 0 : rows.getLast().index()));
         }
         return rows;
     }
 
-    private static List<Row> consecutive(Stream<byte[]> values, long after) {
-        List<Row> rows = values.map(value -> new Row(decode(value), value)).toList();
+    private static List<Row> consecutive(List<byte[]> values, IntFunction<Optional<byte[]>> openings, long after) {
+        List<Row> rows = IntStream.range(0, values.size())
+                .mapToObj(at -> new Row(decode(values.get(at)), values.get(at), openings.apply(at)))
+                .toList();
         require(!rows.isEmpty()
                 && rows.getFirst().index() > after
                 && areConsecutive(rows, Row::index, rows.getFirst().index())
@@ -102,15 +111,18 @@ public record LogRange(String log, long oldest, long newest, List<LogEntry> entr
         }
     }
 
-    private static List<LogEntry> lazily(List<Row> rows) {
+    private static List<LogEntry> lazily(String log, List<Row> rows) {
         return new AbstractList<>() {
             @Override
             public LogEntry get(int index) {
                 Row row = rows.get(index);
-                return LogEntry.of(new HashedEntry(
-                        row.entry(),
-                        row.encoded(),
-                        LogTables.runningHash(row.encoded()).toBytes()));
+                return LogEntry.of(
+                        log,
+                        new HashedEntry(
+                                row.entry(),
+                                row.encoded(),
+                                LogTables.runningHash(row.encoded()).toBytes()),
+                        row.opening().flatMap(opening -> EntryCipher.open(log, row.entry(), opening)));
             }
 
             @Override

@@ -5,6 +5,7 @@ import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.LogAnswers.ListedLog;
 import io.quorate.apps.log.client.LogAnswers.LogDetails;
 import io.quorate.apps.log.client.LogAnswers.LogList;
+import io.quorate.apps.log.client.LogAnswers.PublishedKey;
 import io.quorate.apps.log.client.LogClient;
 import io.quorate.chain.module.Encoding;
 import io.quorate.cli.options.CommandGroup;
@@ -20,6 +21,7 @@ import io.quorate.modules.log.BatchCalls;
 import io.quorate.modules.log.LogNames;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Bytes;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -36,7 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
         synopsisSubcommandLabel = "COMMAND",
         description =
                 "%nA member's own log is named MEMBER/NAME, and its first append creates it. Its owner can let"
-                        + " other members append. A shared log is named @NAME, and a proposal creates it. Development chains have the shared log @shared.%n",
+                        + " other members append. A log named MEMBER/+NAME is private: quorate log share creates it, and only its readers can decrypt it. A shared log is named @NAME, and a proposal creates it. Development chains have the shared log @shared.%n",
         footer = {"", "Examples:", "  quorate log append @shared hello", "  quorate log follow @shared"})
 record LogCommand(Terminal terminal) implements CommandGroup {
     static final String LOG = "The log: MEMBER/NAME, NAME for your member, or @NAME for a shared log.";
@@ -171,6 +173,38 @@ record LogCommand(Terminal terminal) implements CommandGroup {
     }
 
     @Command(
+            name = "key",
+            header = "Publish the key with which your member reads private logs, and show its hash.",
+            description =
+                    "%nA node publishes it by itself when its member first becomes a reader. Its secret is the file reader.json of the keystore, which the backup has.%n",
+            footer = {"", "Examples:", "  quorate log key", "  quorate log key --replace"})
+    int key(
+            @Option(
+                            names = "--replace",
+                            description =
+                                    "Publish this node's key in place of one that is lost or stolen. It decrypts nothing until a reader grants it.")
+                    boolean replace,
+            @Mixin ClientOptions node)
+            throws InterruptedException {
+        PublishedKey key =
+                node.client().call("log.publishKey", Json.object().put("replace", replace), PublishedKey.class);
+        if (!node.printed(key, terminal)) {
+            terminal.show((key.isNew() ? "published the reader key of " : "this node has the reader key of ")
+                    + key.member() + ", with the hash "
+                    + HexFormat.of().formatHex(key.keyHash().toBytes()));
+        }
+        if (key.isNew()) {
+            terminal.messages()
+                    .show("make a new backup of this node"
+                            + (replace
+                                    ? ". For each private log, ask its owner to run quorate log share LOG --readers NAMES --grant "
+                                            + key.member()
+                                    : ""));
+        }
+        return 0;
+    }
+
+    @Command(
             name = "trim",
             header = "Delete the oldest entries of a log for good, and release their quota.",
             description =
@@ -213,6 +247,13 @@ record LogCommand(Terminal terminal) implements CommandGroup {
     private static CallerNamespace namespace(RpcClient client, Optional<SigningClient> local)
             throws InterruptedException {
         return local.isPresent() ? local.get().namespace() : CallerNamespace.ofNode(client);
+    }
+
+    static void checkDisclosure(boolean disclose, String log) {
+        if (disclose && !LogNames.isPrivate(log)) {
+            throw OperatorException.usage(
+                    "--disclose is for a private log, whose name begins with +: the entries of any other are in plain text");
+        }
     }
 
     static void requirePositive(String option, long value) {

@@ -61,6 +61,12 @@ final class LogExportCommand implements Callable<Integer> {
     @Option(names = "--to", paramLabel = "INDEX", description = "The last entry. Default: the newest.")
     private Optional<Long> last = Optional.empty();
 
+    @Option(
+            names = "--disclose",
+            description =
+                    "For a private log: add the keys that decrypt these entries, and no others. Whoever has the file can read them.")
+    private boolean disclose;
+
     @Mixin
     private final TrustedOption trusted = new TrustedOption();
 
@@ -80,6 +86,7 @@ final class LogExportCommand implements Callable<Integer> {
         if (last.isPresent() && last.get() < first.orElse(1L)) {
             throw OperatorException.usage("--to must be at least " + first.orElse(1L));
         }
+        LogCommand.checkDisclosure(disclose, log);
         Optional<TrustedBlock> from = trusted.block();
         RpcClient client = consistency.forRead(node.client());
         WholeLog written;
@@ -111,7 +118,7 @@ final class LogExportCommand implements Callable<Integer> {
                 "chain.receipt",
                 typed -> pages.read(
                         first.isEmpty() && last.isPresent() ? 1 : leftFrom(first.orElse(1L)),
-                        limit -> typed.receipt(new AboutLog(name, first, limit), from)));
+                        limit -> typed.receipt(new AboutLog(name, first, limit, Optional.empty(), disclose), from)));
         LogRange range = LogRange.of(receipt.claim()).orElseThrow();
         for (long index : Stream.concat(first.stream(), last.stream()).toList()) {
             if (index < range.oldest() || index > range.newest()) {
@@ -144,7 +151,10 @@ final class LogExportCommand implements Callable<Integer> {
         try {
             return pages.read(
                     leftFrom(whole.last() + 1),
-                    limit -> client.receipt(new AboutLog(whole.name(), whole.last() + 1, limit), from));
+                    limit -> client.receipt(
+                            new AboutLog(
+                                    whole.name(), Optional.of(whole.last() + 1), limit, Optional.empty(), disclose),
+                            from));
         } catch (RpcErrorException e) {
             if (e.data("oldest").isEmpty()) {
                 throw e;

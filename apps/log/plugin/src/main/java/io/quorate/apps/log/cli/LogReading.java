@@ -101,6 +101,9 @@ final class LogReading {
         if (page.entries().isEmpty()) {
             throw OperatorException.failure(end(page) + hint(client, page));
         }
+        if (page.entries().getFirst().isSealed()) {
+            throw OperatorException.failure(unreadable(page.entries().getFirst()));
+        }
         print(page, page.entries().stream().limit(1), "", terminal);
     }
 
@@ -230,8 +233,23 @@ final class LogReading {
         } else if (terminal.interactive()) {
             terminal.print(entries.map(LogReceiptCheck::line));
         } else {
-            terminal.write(entries.map(entry -> entry.dataHex().toBytes()), terminator);
+            terminal.write(
+                    entries.filter(entry -> isReadable(entry, terminal))
+                            .map(entry -> entry.dataHex().toBytes()),
+                    terminator);
         }
+    }
+
+    /** A pipe must not take ciphertext for an entry. */
+    private static boolean isReadable(LogEntry entry, Terminal terminal) {
+        if (entry.isSealed()) {
+            terminal.messages().show("left out: " + unreadable(entry));
+        }
+        return !entry.isSealed();
+    }
+
+    static String unreadable(LogEntry entry) {
+        return "entry " + entry.index() + " cannot be decrypted: ask " + entry.member() + " what it has appended";
     }
 
     private static String end(EntryPage page) {

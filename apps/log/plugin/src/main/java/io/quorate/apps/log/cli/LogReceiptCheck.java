@@ -150,6 +150,8 @@ final class LogReceiptCheck implements ReceiptCheck {
                 entry.index(),
                 Instant.ofEpochMilli(entry.timeMillis().millis()),
                 entry.member(),
-                DataStreams.escaped(entry.dataHex()));
+                entry.isSealed()
+                        ? "0x... (encrypted, " + entry.dataHex().length() + " bytes)"
+                        : DataStreams.escaped(entry.dataHex()));
     }
 }

@@ -41,6 +41,12 @@ final class LogReceiptKind implements ReceiptKind {
     @Option(names = "--writer", paramLabel = "NAME", description = EntryId.MEMBER)
     private Optional<String> member = Optional.empty();
 
+    @Option(
+            names = "--disclose",
+            description =
+                    "With a private --log: add the keys that decrypt these entries, and no others. Whoever has the file can read them.")
+    private boolean disclose;
+
     @Override
     public String option() {
         return "--log";
@@ -48,7 +54,7 @@ final class LogReceiptKind implements ReceiptKind {
 
     @Override
     public boolean isChosen() {
-        return Stream.of(log, from, to, id, member).anyMatch(Optional::isPresent);
+        return disclose || Stream.of(log, from, to, id, member).anyMatch(Optional::isPresent);
     }
 
     @Override
@@ -59,6 +65,7 @@ final class LogReceiptKind implements ReceiptKind {
         if (id.isPresent() ? to.isPresent() : member.isPresent()) {
             throw OperatorException.usage(id.isPresent() ? "--to requires --from" : "--writer requires --id");
         }
+        LogCommand.checkDisclosure(disclose, log.get());
         if (id.isPresent()) {
             var _ = OperatorException.check("--id: ", () -> id.map(BatchCalls::requireId));
             return new AboutLog(log.get(), Optional.empty(), 1); // only the node knows the index
@@ -88,6 +95,11 @@ final class LogReceiptKind implements ReceiptKind {
             throw OperatorException.failure(
                     "the node's receipt is of another entry than that of --id: try another node");
         }
+        if (disclose) {
+            range.entries().stream().filter(LogEntry::isSealed).findFirst().ifPresent(entry -> {
+                throw OperatorException.failure(LogReading.unreadable(entry));
+            });
+        }
         long reached = from.orElseThrow() - 1 + range.entries().size();
         if (reached < last()) {
             throw OperatorException.failure(
@@ -109,7 +121,7 @@ final class LogReceiptKind implements ReceiptKind {
     }
 
     private AboutLog range(String name) {
-        return new AboutLog(name, from.orElseThrow(), (int) (last() - from.orElseThrow() + 1));
+        return new AboutLog(name, from, (int) (last() - from.orElseThrow() + 1), Optional.empty(), disclose);
     }
 
     private long last() {

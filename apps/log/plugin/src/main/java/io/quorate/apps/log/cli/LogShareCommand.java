@@ -44,11 +44,12 @@ import picocli.CommandLine.Spec;
 /** {@code quorate log share}. */
 @Command(
         name = "share",
-        header = "Let other members append to a log, and set its retention time.",
+        header = "Say who may append to a log or read a private one, and set its retention time.",
         sortOptions = false,
         description = {
             "%nFor an own log, your node signs the change, and it applies at once. Entries keep the retention time under"
                     + " which they were appended, and not even the owner can delete them earlier.%n",
+            "A log whose name begins with + is private: only its owner, its writers and its other readers can decrypt it. A change of readers applies to new entries.%n",
             "For a shared log, @NAME, this makes a proposal. The other members approve with quorate proposal approve, and"
                     + " the change takes effect with the next epoch. It is refused while another proposal for the module's"
                     + " settings is open.%n"
@@ -57,13 +58,15 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  quorate log share orders --writers bolt --retention 90d --expire",
+            "  quorate log share +invoices --readers bolt,cargo --writers bolt --retention 7y",
+            "  quorate log share acme/+invoices --grant cargo",
             "  quorate log share @orders --members acme,bolt --retention 90d --owner-key owner.json",
             "  quorate log share @orders --attested --window 1000 --owner-key owner.json",
             "  quorate log share @orders --close --member acme --out request.json"
         })
 final class LogShareCommand implements Callable<Integer> {
     private static final Pattern OWN_LOG_OPTIONS =
-            Pattern.compile("--(writers|members|retention|expire|close|json|profile|timeout|rpc.*)");
+            Pattern.compile("--(writers|members|readers|grant|retention|expire|close|json|profile|timeout|rpc.*)");
 
     private final Terminal terminal;
 
@@ -77,6 +80,21 @@ final class LogShareCommand implements Callable<Integer> {
             description =
                     "All members that may append; the owner of an own log always may. Default: those that the log has.")
     private List<String> members = List.of();
+
+    @Option(
+            names = "--readers",
+            paramLabel = "NAME",
+            split = ",",
+            description =
+                    "All members that may read the new entries of a private log; the owner and --writers always may. A writer that is in neither list is removed. Default: those that the log has.")
+    private List<String> readers = List.of();
+
+    @Option(
+            names = "--grant",
+            paramLabel = "NAME",
+            description =
+                    "Let this reader of a private log decrypt its earlier entries too. Any reader can do that, and nobody can undo it.")
+    private Optional<String> grant = Optional.empty();
 
     @Option(
             names = "--retention",
@@ -116,10 +134,22 @@ final class LogShareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (close == (!members.isEmpty() || retention.isPresent() || expire.isPresent() || attestation.isAnyGiven())) {
+        if ((!readers.isEmpty() || grant.isPresent()) && !LogNames.isPrivate(log)) {
+            throw OperatorException.usage(
+                    "--readers and --grant are for a private log, which is a new log whose name begins with +, such as +orders");
+        }
+        if (close ? changesTerms() : !changesTerms() && grant.isEmpty()) {
             throw OperatorException.usage("log share: specify either --close, or what to change, such as --writers");
         }
         return LogNames.isShared(log) ? propose() : shareOwnLog();
+    }
+
+    private boolean changesTerms() {
+        return !members.isEmpty()
+                || !readers.isEmpty()
+                || retention.isPresent()
+                || expire.isPresent()
+                || attestation.isAnyGiven();
     }
 
     private int shareOwnLog() throws InterruptedException {
@@ -133,7 +163,18 @@ final class LogShareCommand implements Callable<Integer> {
             throw OperatorException.usage("--retention: the terms of an own log need a time, of up to 99y");
         }
         Optional<List<String>> writers = Optional.of(members).filter(given -> close || !given.isEmpty());
-        new OwnLogChange(log, writers, retention.map(LogShareCommand::millis), expire).apply(proposal.node(), terminal);
+        if (close || changesTerms()) {
+            new OwnLogChange(
+                            log,
+                            writers,
+                            Optional.of(readers).filter(given -> !given.isEmpty()),
+                            retention.map(LogShareCommand::millis),
+                            expire)
+                    .apply(proposal.node(), terminal);
+        }
+        if (grant.isPresent()) {
+            new Granting(log, grant.get()).apply(proposal.node(), terminal);
+        }
         return 0;
     }
 

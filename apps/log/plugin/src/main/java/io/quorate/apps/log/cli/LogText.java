@@ -20,6 +20,12 @@ final class LogText {
         FIELDS.print(terminal, "log", log.log());
         FIELDS.print(terminal, "entries", log.newest() < log.oldest() ? "none" : log.oldest() + " to " + log.newest());
         FIELDS.print(terminal, "writers", members(log));
+        log.readers()
+                .ifPresent(readers -> FIELDS.print(
+                        terminal,
+                        "readers",
+                        String.join(", ", readers) + " (private, generation "
+                                + log.generation().orElse(0L) + ")"));
         FIELDS.print(terminal, "retention", retention(log) + afterwards(log));
         log.keptUntilMillis()
                 .ifPresent(time -> FIELDS.print(

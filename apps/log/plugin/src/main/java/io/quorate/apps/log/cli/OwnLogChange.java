@@ -16,7 +16,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** What {@code quorate log share} changes in the terms of an own log. A component that is empty stays as it is. */
 record OwnLogChange(
-        String log, Optional<List<String>> writers, Optional<Long> retentionMillis, Optional<Boolean> expire) {
+        String log,
+        Optional<List<String>> writers,
+        Optional<List<String>> readers,
+        Optional<Long> retentionMillis,
+        Optional<Boolean> expire) {
     void apply(ClientOptions node, Terminal terminal) throws InterruptedException {
         RpcClient client = node.client();
         ListedLog before = get(client, log);
@@ -30,12 +34,26 @@ record OwnLogChange(
                 .put("retentionMillis", retention)
                 .put("expire", expire.or(before::expire).orElse(false));
         ArrayNode others = parameters.putArray("writers");
-        writers.orElse(before.members()).stream()
+        readers.ifPresent(names -> names.forEach(parameters.putArray("readers")::add));
+        writers
+                .orElseGet(() -> before.members().stream()
+                        .filter(member ->
+                                readers.map(names -> names.contains(member)).orElse(true))
+                        .toList())
+                .stream()
                 .filter(member -> !member.equals(owner))
                 .forEach(others::add);
         Shared done = client.call("log.share", parameters, Shared.class);
         if (!node.printed(done, terminal)) {
-            LogText.print(get(client, done.log()), terminal);
+            ListedLog after = get(client, done.log());
+            LogText.print(after, terminal);
+            if (before.newest() >= before.oldest()) {
+                after.readers().orElse(List.of()).stream()
+                        .filter(reader -> !before.readers().orElse(List.of()).contains(reader))
+                        .forEach(reader -> terminal.messages()
+                                .show("note: " + reader + " can read the earlier entries only after quorate log share "
+                                        + done.log() + " --grant " + reader));
+            }
         }
         // The chain replaces all terms, and has no condition on their revision.
         if (done.revision() > before.revision().orElse(0L) + 1) {

@@ -1,5 +1,6 @@
 package io.quorate.apps.log.cli;
 
+import io.quorate.apps.log.client.AboutLog;
 import io.quorate.apps.log.client.LogAnswers.EntryPage;
 import io.quorate.apps.log.client.LogClient;
 import io.quorate.apps.log.client.LogEntry;
@@ -93,7 +94,7 @@ final class StartOptions {
         while (low < high) {
             long middle = low + (high - low) / 2;
             try {
-                LogEntry entry = logs.read(bounds.log(), middle, 1, Duration.ZERO).entries().stream()
+                LogEntry entry = logs.read(new AboutLog(bounds.log(), middle, 1), Duration.ZERO).entries().stream()
                         .findFirst()
                         .orElseThrow(() -> new BehindPositionException(
                                 "the node no longer has entry " + middle + ": try another node"));

@@ -7,7 +7,9 @@ import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.log.BatchCalls;
+import io.quorate.modules.log.LogFailuresV3;
 import io.quorate.modules.log.LogModuleV3;
+import io.quorate.modules.log.LogNames;
 import io.quorate.modules.proto.LogV3Proto;
 import io.quorate.modules.proto.LogV3Proto.Batch;
 import io.quorate.modules.proto.LogV3Proto.NewEntry;
@@ -30,10 +32,42 @@ import java.util.function.Supplier;
  *
  * @param template the log and the conditions
  * @param existed whether the log is known to exist
+ * @param sealer present if the entries are encrypted, by that one
  */
-record Appending(RpcRegistry rpc, Caller caller, Signer signer, Batch template, boolean existed) {
+record Appending(
+        RpcRegistry rpc, Caller caller, Signer signer, Batch template, boolean existed, Optional<PrivateLog> sealer) {
+
+    /** Further attempts for entries whose log has got other readers before they were executed. */
+    private static final int MAX_RESEALS = 3;
+
+    /** One of the ways to send entries. */
+    interface Way {
+        CompletableFuture<RpcAnswer<List<Appended>>> send(Appending appending, List<NewEntry> entries)
+                throws RpcException;
+    }
+
+    /** Sends entries, after it has encrypted them if the log is private. Nothing else may take a caller's entries to the other methods. */
+    CompletableFuture<RpcAnswer<List<Appended>>> send(LogLookup logs, List<NewEntry> entries, Way way)
+            throws RpcException {
+        return LogNames.isPrivate(template.getLog())
+                ? sendSealed(logs, entries, way, MAX_RESEALS)
+                : way.send(this, entries);
+    }
+
+    private CompletableFuture<RpcAnswer<List<Appended>>> sendSealed(
+            LogLookup logs, List<NewEntry> plain, Way way, int reseals) throws RpcException {
+        rpc.calls().requireCurrent();
+        logs.requireBatches();
+        PrivateLog log = logs.privateLog(rpc.node().blocks().state(), template.getLog());
+        Batch sealed = template.toBuilder().setGeneration(log.generation()).build();
+        return way.send(new Appending(rpc, caller, signer, sealed, true, Optional.of(log)), log.seal(plain))
+                .thenCompose(answer -> reseals > 0 && Steps.hasFailed(answer, LogFailuresV3.GENERATION_CHANGED)
+                        ? new Steps(rpc.reads(), caller).onWorker(() -> sendSealed(logs, plain, way, reseals - 1))
+                        : CompletableFuture.completedFuture(answer));
+    }
+
     private EarlierAppends earlier() {
-        return new EarlierAppends(rpc.node().blocks(), template.getLog(), signer);
+        return new EarlierAppends(rpc.node().blocks(), template.getLog(), signer, sealer);
     }
 
     CompletableFuture<RpcAnswer<List<Appended>>> one(NewEntry entry) throws RpcException {
@@ -54,13 +88,7 @@ record Appending(RpcRegistry rpc, Caller caller, Signer signer, Batch template, 
     }
 
     private Operation append(NewEntry entry) throws RpcException {
-        return Arguments.valid(
-                "ifRevision",
-                () -> BatchCalls.append(
-                        template.getLog(),
-                        entry,
-                        template.hasIfIndex() ? Optional.of(template.getIfIndex()) : Optional.empty(),
-                        template.hasIfRevision() ? Optional.of(template.getIfRevision()) : Optional.empty()));
+        return Arguments.valid("ifRevision", () -> BatchCalls.append(template, entry));
     }
 
     CompletableFuture<RpcAnswer<List<Appended>>> withIds(List<NewEntry> entries, boolean hasBatches)

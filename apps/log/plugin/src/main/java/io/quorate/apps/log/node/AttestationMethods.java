@@ -62,10 +62,8 @@ record AttestationMethods(RpcRegistry rpc, LogLookup logs, Set<String> attesting
             throws RpcException {
         ReadableState state = rpc.node().blocks().state();
         SharedLog shared = attestedLog(state, log);
-        Optional<String> missing = call.caller().rights().missingToAttest(log);
-        if (missing.isPresent()) {
-            throw Permissions.denied("log.attest", call.caller().rights(), missing.get());
-        }
+        Permissions.requireNone(
+                "log.attest", call.caller().rights(), call.caller().rights().missingToAttest(log));
         Optional<String> member = logs.names().member();
         if (member.isPresent() && !shared.getMembersList().contains(member.get())) {
             // A program repeats its call until it is listed, and the chain would charge for each failure.
@@ -110,12 +108,15 @@ record AttestationMethods(RpcRegistry rpc, LogLookup logs, Set<String> attesting
     @RpcFunction(
             value = "log.agreement",
             errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
-            scope = Scope.READ)
+            scope = Scope.READ,
+            forLogTokens = true)
     @Doc(
             "The agreed state of an attested log, the index to attest, what each member has stated, and the skipped entries.")
     CompletableFuture<RpcAnswer<LogAgreement>> agreement(
             @Doc(LOG) @Values(min = 1, max = LogNames.MAX_LENGTH) String log, ReadOptions options, Arguments call)
             throws RpcException {
+        Permissions.requireNone(
+                "log.agreement", call.caller().rights(), call.caller().rights().missingToRead(log));
         return rpc.reads()
                 .read(
                         options,

@@ -30,7 +30,11 @@ final class EarlierAppends {
     /** Empty for a key that the chain would refuse. */
     private final Optional<String> member;
 
-    EarlierAppends(BlockStore blocks, String log, Signer signer) {
+    /** Present for a private log, whose entries are then given as they are sent. */
+    private final Optional<PrivateLog> sealer;
+
+    EarlierAppends(BlockStore blocks, String log, Signer signer, Optional<PrivateLog> sealer) {
+        this.sealer = sealer;
         this.blocks = blocks;
         this.log = log;
         this.member = new Members(blocks.state())
@@ -50,7 +54,12 @@ final class EarlierAppends {
                         NewEntry entry = entries.get(at);
                         Optional<LogEntries.Use> use =
                                 entry.getId().isEmpty() ? Optional.empty() : stored.useOf(name, entry.getId());
-                        if (use.isPresent() && !use.get().matches(entry)) {
+                        // The digest of a private entry changes if its member replaces its reader key.
+                        if (use.isPresent()
+                                && !use.get().matches(entry)
+                                && stored.get(use.get().index())
+                                        .filter(found -> isSame(found, entry))
+                                        .isEmpty()) {
                             return at + 1;
                         }
                         if (use.isPresent()
@@ -62,6 +71,18 @@ final class EarlierAppends {
                     return entries.size();
                 }))
                 .orElse(entries.size());
+    }
+
+    private boolean isSame(HashedEntry found, NewEntry entry) {
+        return compare(found, entry).orElse(false);
+    }
+
+    /** Whether two entries have the same content; empty if a private one can neither be decrypted nor has a digest. */
+    private Optional<Boolean> compare(HashedEntry found, NewEntry entry) {
+        return sealer.flatMap(known -> known.haveSameText(found.entry(), entry))
+                .or(() -> sealer.isPresent() && found.entry().getId().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(EntryContent.matches(log, found.entry(), entry)));
     }
 
     private boolean hasUsedNumber(ReadableState state, String name, NewEntry entry) {
@@ -79,8 +100,7 @@ final class EarlierAppends {
             NewEntry entry = entries.get(at);
             return stored.indexOf(indexes, name, entry.getId())
                     .flatMap(stored::get)
-                    .filter(found ->
-                            !found.entry().getProducer().isEmpty() || EntryContent.matches(found.entry(), entry));
+                    .filter(found -> !found.entry().getProducer().isEmpty() || isSame(found, entry));
         });
     }
 
@@ -116,13 +136,14 @@ final class EarlierAppends {
                     && (outcomes.isEmpty() || outcomes.getLast().index().isPresent())) {
                 Optional<HashedEntry> found =
                         search.find(stored, SideKeys.scanner(state), member.get(), outcomes.size());
-                if (found.isEmpty()) {
+                Optional<Boolean> isSame = found.flatMap(each -> compare(each, entries.get(outcomes.size())));
+                if (isSame.isEmpty()) {
                     break;
                 }
                 outcomes.add(
-                        EntryContent.matches(found.get().entry(), entries.get(outcomes.size()))
-                                ? Appended.found(log, found.get().index(), state.height())
-                                : Appended.conflicting(log, found.get().index(), state.height()));
+                        isSame.get()
+                                ? Appended.found(log, found.orElseThrow().index(), state.height())
+                                : Appended.conflicting(log, found.orElseThrow().index(), state.height()));
             }
         }
         return outcomes;

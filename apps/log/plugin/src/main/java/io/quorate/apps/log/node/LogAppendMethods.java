@@ -13,8 +13,10 @@ import io.quorate.chain.module.Operation;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.log.BatchCalls;
+import io.quorate.modules.log.LogAccess;
 import io.quorate.modules.log.LogCalls;
 import io.quorate.modules.log.LogFailures;
+import io.quorate.modules.log.LogFailuresV3;
 import io.quorate.modules.log.LogNames;
 import io.quorate.modules.log.LogTables;
 import io.quorate.modules.log.ProducerNames;
@@ -30,6 +32,7 @@ import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.methods.RpcRegistry;
+import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ModuleSpec;
@@ -76,9 +79,9 @@ record LogAppendMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
                 .build();
         Appending appending = appending("log.append", call.caller(), template.build(), ifExists);
         if (!BatchCalls.suitsVersion2(entry)) {
-            requireBatches();
+            logs.requireBatches();
         }
-        return finish(appending, appending.one(entry), List::getFirst);
+        return finish(appending, List.of(entry), (ready, one) -> ready.one(one.getFirst()), List::getFirst);
     }
 
     @RpcFunction(
@@ -123,7 +126,8 @@ record LogAppendMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
         }
         return finish(
                 appending,
-                template.hasNumbering() ? appending.numbered(contents) : appending.withIds(contents, hasBatches),
+                contents,
+                template.hasNumbering() ? Appending::numbered : (ready, all) -> ready.withIds(all, hasBatches),
                 outcomes -> AppendedBatch.of(own, outcomes));
     }
 
@@ -169,7 +173,8 @@ record LogAppendMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
                 "producer", () -> BatchCalls.openProducer(name, producer, ByteString.copyFrom(session.toBytes())));
         String own = ownMember(call.caller(), member);
         Signer signer = signer("log.openProducer", call.caller(), name, false);
-        requireBatches();
+        logs.requireBatches();
+        requireNamed(call.caller(), name);
         return rpc.calls()
                 .send(
                         call.caller(),
@@ -190,20 +195,37 @@ record LogAppendMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
 
     private Appending appending(String method, Caller caller, Batch template, boolean ifExists) throws RpcException {
         Signer signer = signer(method, caller, template.getLog(), template.hasIfRevision());
-        return new Appending(rpc, caller, signer, template, exists(template.getLog(), ifExists));
+        requireNamed(caller, template.getLog());
+        return new Appending(rpc, caller, signer, template, exists(template.getLog(), ifExists), Optional.empty());
     }
 
-    private void requireBatches() throws RpcException {
-        if (!LogLookup.hasBatches(logs.requireModule(rpc.node().blocks().state()))) {
-            throw LogLookup.noBatches();
+    /** Refuses, before anything is signed, a name that differs from that of an existing log by the mark of privacy. */
+    private void requireNamed(Caller caller, String log) throws RpcException {
+        ReadableState state = rpc.node().blocks().state();
+        TableReader tables = new TableReader(state);
+        Optional<String> meant = LogNames.isShared(log)
+                ? logs.of(caller)
+                        .names()
+                        .member()
+                        .map(member -> LogNames.twin(Names.of(member, log.substring(1))))
+                        .filter(_ -> LogAccess.find(
+                                        LogLookup.settings(logs.module(state).orElseThrow())
+                                                .getSharedList(),
+                                        log)
+                                .isEmpty())
+                : Optional.of(LogNames.twin(log));
+        if (tables.get(LogTables.LOGS, log).isEmpty()
+                && meant.flatMap(other -> tables.get(LogTables.LOGS, other)).isPresent()) {
+            throw SignedCalls.refused(
+                    LogFailuresV3.TWIN.code(),
+                    "nothing was sent, because there is no log " + log + ": did you mean " + meant.orElseThrow() + "?");
         }
     }
 
     private <T> CompletableFuture<RpcAnswer<T>> finish(
-            Appending appending,
-            CompletableFuture<RpcAnswer<List<Appended>>> sent,
-            Function<List<Appended>, T> result) {
-        return sent.thenApply(answer -> switch (answer) {
+            Appending appending, List<NewEntry> entries, Appending.Way way, Function<List<Appended>, T> result)
+            throws RpcException {
+        return appending.send(logs.of(appending.caller()), entries, way).thenApply(answer -> switch (answer) {
             case RpcAnswer.Result<List<Appended>> done -> {
                 done.value().forEach(outcome -> metrics.count(outcome.outcome()));
                 yield new RpcAnswer.Result<>(result.apply(done.value()), done.onUnsent(), done.errorData());
@@ -230,10 +252,7 @@ record LogAppendMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
     }
 
     private Signer signer(String method, Caller caller, String log, boolean needsTerms) throws RpcException {
-        Optional<String> missing = caller.rights().missingToAppend(log);
-        if (missing.isPresent()) {
-            throw Permissions.denied(method, caller.rights(), missing.get());
-        }
+        Permissions.requireNone(method, caller.rights(), caller.rights().missingToAppend(log));
         ModuleSpec module = logs.requireModule(rpc.node().blocks().state());
         if (needsTerms) {
             LogLookup.requireTerms(module);
@@ -251,10 +270,11 @@ record LogAppendMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
                                 || !LogNames.isPrefixOfSharedLogs(prefix));
     }
 
-    /** No append creates a shared log. A log never ceases to exist, so this need not be checked by the chain. */
+    /** No append creates a shared or a private log. A log never ceases to exist, so this need not be checked by the chain. */
     private boolean exists(String log, boolean isRequired) throws RpcException {
         ReadableState state = rpc.node().blocks().state();
         if (LogNames.isShared(log)
+                || LogNames.isPrivate(log)
                 || new TableReader(state).get(LogTables.LOGS, log).isPresent()) {
             return true;
         }

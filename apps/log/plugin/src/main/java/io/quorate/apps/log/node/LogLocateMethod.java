@@ -3,11 +3,12 @@ package io.quorate.apps.log.node;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.apps.log.client.AppendTransaction;
 import io.quorate.apps.log.client.LogAnswers.Located;
-import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.store.TableReader;
+import io.quorate.modules.log.BatchCalls;
 import io.quorate.modules.log.HashedEntry;
 import io.quorate.modules.log.LogEntries;
 import io.quorate.modules.log.LogModule;
@@ -35,7 +36,8 @@ record LogLocateMethod(StateReads reads, LogLookup logs) {
     @RpcFunction(
             value = "log.locate",
             errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
-            scope = Scope.READ)
+            scope = Scope.READ,
+            forLogTokens = true)
     @Doc("The transaction that has appended an entry. The node needs both the entry and its block.")
     CompletableFuture<RpcAnswer<Located>> locate(
             @Doc(LogLookup.NAME) @Values(min = 1, max = LogNames.MAX_LENGTH) String log,
@@ -43,7 +45,7 @@ record LogLocateMethod(StateReads reads, LogLookup logs) {
             ReadOptions options,
             Arguments call)
             throws RpcException {
-        String name = logs.of(call.caller()).fullName(log);
+        String name = logs.nameToRead("log.locate", call.caller(), log);
         return reads.read(options, call.caller(), (state, asOf) -> {
             Log head = logs.readable(state, name, Optional.of(index));
             Entry entry = new LogEntries(new TableReader(state), name)
@@ -93,10 +95,8 @@ record LogLocateMethod(StateReads reads, LogLookup logs) {
                         || index >= placed.getFirst() + placed.getCount() - placed.getRepeatedCount())) {
             return false;
         }
-        LogV3Proto.Call call = Encoding.decode(
-                LogModuleV3.SCHEMA.call(),
-                Operation.envelope(operation).getCall().toByteArray());
-        return log.equals(
-                call.hasBatch() ? call.getBatch().getLog() : call.getAppend().getLog());
+        return AppendTransaction.callOf(operation)
+                .flatMap(BatchCalls::appendedLog)
+                .equals(Optional.of(log));
     }
 }

@@ -20,6 +20,7 @@ import io.quorate.modules.proto.LogProto.Log;
 import io.quorate.modules.proto.LogV3Proto.Settings;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
+import io.quorate.node.rpc.Permissions;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.methods.CallerNames;
@@ -29,17 +30,29 @@ import io.quorate.protocol.types.ModuleSpec;
 import java.util.Optional;
 
 /** Finds the log that a call names, or says why it cannot be used. Thread-safe. */
-record LogLookup(NodeService node, CallerNames names) {
-    static final String NAME = "the log: MEMBER/NAME, NAME for this node's member, or @NAME for a shared log";
+record LogLookup(NodeService node, CallerNames names, Keyring keys) {
+    static final String NAME =
+            "the log: MEMBER/NAME, NAME for this node's member, or @NAME for a shared log. The NAME of a private log begins with +";
 
     /** The lookup that completes names for one caller. */
     LogLookup of(Caller caller) {
-        return new LogLookup(node, names.of(caller));
+        return new LogLookup(node, names.of(caller), keys);
     }
 
     String fullName(String log) throws RpcException {
         String full = LogNames.isShared(log) ? log : names.require("log", log);
         return Arguments.valid("log", () -> LogNames.require(full));
+    }
+
+    /** The full name of a log, if a caller may read it. */
+    String nameToRead(String method, Caller caller, String log) throws RpcException {
+        String name = of(caller).fullName(log);
+        Permissions.requireNone(method, caller.rights(), caller.rights().missingToRead(name));
+        return name;
+    }
+
+    PrivateLog privateLog(ReadableState state, String log) throws RpcException {
+        return new PrivateLog(keys, state, log, names.member());
     }
 
     /** The module's entry in the configuration. A module of the same name in a jar has other rules and tables. */
@@ -71,6 +84,12 @@ record LogLookup(NodeService node, CallerNames names) {
 
     static boolean hasBatches(ModuleSpec module) {
         return module.version() >= LogModuleV3.SCHEMA.version();
+    }
+
+    void requireBatches() throws RpcException {
+        if (!hasBatches(requireModule(node.blocks().state()))) {
+            throw noBatches();
+        }
     }
 
     static RpcException noBatches() {

@@ -25,10 +25,13 @@ public final class LogNodePlugin implements NodePlugin {
     @Override
     public void addRpc(RpcRegistry rpc) {
         LogLookup logs = new LogLookup(
-                rpc.node(), new CallerNames(rpc.node(), rpc.keys().operator().publicKey()));
+                rpc.node(),
+                new CallerNames(rpc.node(), rpc.keys().operator().publicKey()),
+                new Keyring(rpc.node().readerKey()));
         rpc.addMethods(
                 new LogAppendMethods(rpc, logs, metrics),
                 new LogWriteMethods(rpc, logs),
+                new ReaderMethods(rpc, logs),
                 new LogReadMethods(rpc.reads(), logs),
                 new LogLocateMethod(rpc.reads(), logs),
                 new AttestationMethods(rpc, logs, ConcurrentHashMap.newKeySet()));
@@ -38,14 +41,18 @@ public final class LogNodePlugin implements NodePlugin {
 
     @Override
     public void start(Node node, NodeConfig config) {
-        LogLookup logs =
-                new LogLookup(node, new CallerNames(node, node.keys().operator().publicKey()));
+        LogLookup logs = new LogLookup(
+                node, new CallerNames(node, node.keys().operator().publicKey()), new Keyring(node.readerKey()));
         metrics.showIn(node.metrics());
         DivergenceFindings divergences = new DivergenceFindings();
         node.reportWarnings(DivergenceFindings.LABEL, divergences::current);
+        KeyPublisher publisher = new KeyPublisher(
+                logs, node.keys().operator().signer(), config.identity().validator());
+        node.reportWarnings(KeyPublisher.LABEL, publisher::findings);
         node.followState("log-monitor", () -> {
             metrics.update(logs, node.metrics());
             divergences.update(logs);
+            publisher.update();
         });
     }
 

@@ -12,27 +12,29 @@ import io.quorate.apps.log.client.LogAnswers.FoundEntry;
 import io.quorate.apps.log.client.LogAnswers.ListedLog;
 import io.quorate.apps.log.client.LogAnswers.LogDetails;
 import io.quorate.apps.log.client.LogAnswers.LogList;
-import io.quorate.apps.log.client.LogEntry;
+import io.quorate.apps.log.client.ReadEntry;
 import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.store.SideKeys;
 import io.quorate.chain.store.TableKeys;
 import io.quorate.chain.store.TableReader;
 import io.quorate.modules.log.BatchCalls;
-import io.quorate.modules.log.HashedEntry;
 import io.quorate.modules.log.LogAccess;
 import io.quorate.modules.log.LogEntries;
 import io.quorate.modules.log.LogNames;
 import io.quorate.modules.log.LogTables;
 import io.quorate.modules.log.LogTerms;
+import io.quorate.modules.log.PrivacyTables;
 import io.quorate.modules.proto.LogProto.Log;
 import io.quorate.modules.proto.LogProto.SharedLog;
 import io.quorate.modules.proto.LogV2Proto.Terms;
+import io.quorate.modules.proto.LogV3Proto.Privacy;
 import io.quorate.modules.proto.LogV3Proto.Settings;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.methods.ReadOptions;
 import io.quorate.node.rpc.methods.StateReads;
@@ -47,6 +49,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /** The methods that read logs. */
 record LogReadMethods(StateReads reads, LogLookup logs) {
@@ -58,8 +61,9 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
 
     @RpcFunction(
             value = "log.read",
-            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
-            scope = Scope.READ)
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE, ErrorCode.NO_INSTANCE_KEY},
+            scope = Scope.READ,
+            forLogTokens = true)
     @Doc("The entries of a log from an index on. To follow the log, repeat the call at any node, with next as from."
             + " If that entry was trimmed, the error has the code TRIMMED, and the oldest index as oldest.")
     CompletableFuture<RpcAnswer<EntryPage>> read(
@@ -76,10 +80,21 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
                             "return only the entries with this key. The wait then ends with any new entry, and next is after those that were passed over")
                     Optional<String> entryKey,
             @Doc(EntryParameters.KEY_HEX) Optional<Bytes> entryKeyHex,
+            @Doc(
+                            "whether to decrypt a private log. If the first entry was not granted to this node's member, the error has the code NOT_GRANTED, and the next index that was as readableFrom")
+                    @Values(
+                            fallback =
+                                    "true for a token that names the log, for admin at a reader's node, and with entryKey")
+                    Optional<Boolean> disclose,
             Arguments call)
             throws RpcException {
-        String name = logs.of(call.caller()).fullName(log);
+        LogLookup own = logs.of(call.caller());
+        Rights rights = call.caller().rights();
+        String name = own.fullName(log);
         Optional<Bytes> key = EntryParameters.key("", entryKey, entryKeyHex);
+        boolean decrypts = disclose.orElseGet(
+                () -> key.isPresent() ? LogNames.isPrivate(name) : EntryReader.disclosesByDefault(own, rights, name));
+        EntryReader reader = EntryReader.of("log.read", own, rights, new AboutLog(name, from, limit, key, decrypts));
         return reads.poll(
                 height -> hasAnswer(name, from),
                 Duration.ofMillis(waitMillis),
@@ -88,15 +103,15 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
                 (state, asOf) -> {
                     Log head = logs.readable(state, name, from);
                     long first = from.orElse(head.getOldest());
-                    List<HashedEntry> rows = new AboutLog(name, from, limit, key)
-                            .read(new LogEntries(new TableReader(state), name), state, PAGE_BYTES);
+                    List<ReadEntry> rows = reader.read(state, new LogEntries(new TableReader(state), name), PAGE_BYTES);
                     Optional<ByteString> previous = (rows.isEmpty()
                                     ? Optional.of(head.getHash()).filter(hash -> head.getNewest() == first - 1)
-                                    : Optional.of(rows.getFirst().entry().getPreviousHash()))
+                                    : Optional.of(
+                                            rows.getFirst().hashed().entry().getPreviousHash()))
                             .filter(_ -> key.isEmpty());
                     return new EntryPage(
                             name,
-                            rows.stream().map(LogEntry::of).toList(),
+                            rows.stream().map(row -> row.shownIn(name)).toList(),
                             rows.isEmpty()
                                     ? Math.max(first, head.getNewest() + 1)
                                     : rows.getLast().index() + 1,
@@ -120,7 +135,8 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
     @RpcFunction(
             value = "log.find",
             errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
-            scope = Scope.READ)
+            scope = Scope.READ,
+            forLogTokens = true)
     @Doc("The index of the entry that a member has appended with an id. Pass it to log.read for the entry, or to"
             + " chain.receipt for its receipt.")
     CompletableFuture<RpcAnswer<FoundEntry>> find(
@@ -132,7 +148,7 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
             ReadOptions options,
             Arguments call)
             throws RpcException {
-        String name = logs.of(call.caller()).fullName(log);
+        String name = logs.nameToRead("log.find", call.caller(), log);
         var _ = Arguments.valid("id", () -> BatchCalls.requireId(id));
         String writer = member.or(logs.of(call.caller()).names()::member)
                 .orElseThrow(() -> Arguments.invalid("member", "is required, because this node has no member"));
@@ -151,7 +167,8 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
     @RpcFunction(
             value = "log.get",
             errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
-            scope = Scope.READ)
+            scope = Scope.READ,
+            forLogTokens = true)
     @Doc(
             "A log's bounds, members and retention time. To append only under these terms, pass their revision as ifRevision.")
     CompletableFuture<RpcAnswer<LogDetails>> get(
@@ -159,20 +176,25 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
             ReadOptions options,
             Arguments call)
             throws RpcException {
-        String name = logs.of(call.caller()).fullName(log);
+        String name = logs.nameToRead("log.get", call.caller(), log);
         return reads.read(options, call.caller(), (state, asOf) -> {
             logs.readable(state, name, Optional.empty());
             ModuleSpec module = logs.requireModule(state);
             return new LogDetails(
-                    listed(name, state, LogLookup.settings(module), asOf), asOf, Optional.of(module.version()));
+                    listed(name, state, LogLookup.settings(module), asOf),
+                    asOf,
+                    Optional.of(module.version()),
+                    LogNames.isPrivate(name) ? logs.of(call.caller()).names().member() : Optional.empty());
         });
     }
 
     @RpcFunction(
             value = "log.list",
             errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
-            scope = Scope.READ)
-    @Doc("One page of the shared logs and of all members' own logs. Nothing proves that the list is true or complete.")
+            scope = Scope.READ,
+            forLogTokens = true)
+    @Doc(
+            "One page of the shared logs and of all members' own logs, or of those that a limited token names. Nothing proves that the list is true or complete.")
     CompletableFuture<RpcAnswer<LogList>> list(
             @Doc("begin after this full name, such as next of the previous page") Optional<String> after,
             @Doc("how many to return at most") @Values(min = 1, max = LogAnswers.MAX_PAGE, fallback = "100") int limit,
@@ -183,7 +205,10 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
                 Arguments.valid("after", () -> after.map(LogNames::require).orElse(""));
         return reads.read(options, call.caller(), (state, asOf) -> {
             Settings settings = LogLookup.settings(logs.requireModule(state));
-            NavigableSet<String> names = namesAfter(cursor, limit + 1, state, settings);
+            Rights rights = call.caller().rights();
+            NavigableSet<String> names = rights.isLimitedToLogs()
+                    ? existing(rights.namedLogs(), state, settings).tailSet(cursor, false)
+                    : namesAfter(cursor, limit + 1, state, settings);
             List<ListedLog> page = names.stream()
                     .limit(limit)
                     .map(name -> listed(name, state, settings, asOf))
@@ -191,6 +216,13 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
             return new LogList(
                     page, names.size() > limit ? Optional.of(page.get(limit - 1).log()) : Optional.empty(), asOf);
         });
+    }
+
+    private static NavigableSet<String> existing(List<String> names, StateSnapshot state, Settings settings) {
+        return names.stream()
+                .filter(name -> new TableReader(state).get(LogTables.LOGS, name).isPresent()
+                        || LogAccess.find(settings.getSharedList(), name).isPresent())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Includes the next {@code count} names. A shared log has no row before its first append. */
@@ -210,6 +242,7 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
         Log head = LogTables.head(tables, log);
         Optional<SharedLog> shared = LogAccess.find(settings.getSharedList(), log);
         Optional<Terms> terms = tables.get(LogTables.TERMS, log);
+        Optional<Privacy> privacy = tables.get(PrivacyTables.PRIVACY, log);
         List<String> members = new ArrayList<>(Names.member(log).stream().toList());
         shared.ifPresent(known -> members.addAll(known.getMembersList()));
         terms.ifPresent(known -> members.addAll(known.getWritersList()));
@@ -226,6 +259,8 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
                 expires ? Optional.of(true) : Optional.empty(),
                 terms.map(Terms::getRevision),
                 terms.filter(known -> known.getKeptUntil() > asOf.timeMillis().millis() + LogTerms.retention(known))
-                        .map(Terms::getKeptUntil));
+                        .map(Terms::getKeptUntil),
+                privacy.map(PrivacyTables::readers),
+                privacy.map(Privacy::getGeneration));
     }
 }

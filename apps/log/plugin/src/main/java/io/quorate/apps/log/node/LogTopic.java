@@ -4,7 +4,9 @@ import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.json.JsonStyle;
 import io.quorate.api.json.Values;
+import io.quorate.api.rpc.ErrorCode;
 import io.quorate.apps.log.client.LogEntry;
+import io.quorate.apps.log.client.ReadEntry;
 import io.quorate.chain.store.TableReader;
 import io.quorate.modules.log.HashedEntry;
 import io.quorate.modules.log.LogEntries;
@@ -13,7 +15,10 @@ import io.quorate.modules.log.LogNames;
 import io.quorate.modules.log.LogTables;
 import io.quorate.modules.proto.LogProto.Log;
 import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.Caller;
+import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.feed.RowTopic;
 import io.quorate.protocol.port.BlockStore;
 import java.util.List;
@@ -28,14 +33,14 @@ record LogTopic(
         @Values(min = 1, fallback = "the oldest")
         Optional<Long> fromIndex) {
     static RowTopic<LogTopic> of(LogLookup logs) {
-        return new RowTopic<>(
-                LogModule.NAME, LogTopic.class, (given, caller) -> given.select(logs.of(caller), caller.style()));
+        return new RowTopic<>(LogModule.NAME, LogTopic.class, (given, caller) -> given.select(logs.of(caller), caller));
     }
 
-    private RowTopic.Rows select(LogLookup logs, JsonStyle style) throws RpcException {
-        String name = logs.fullName(log.orElseThrow(() -> Arguments.invalid("log", "is required for the topic log")));
+    private RowTopic.Rows select(LogLookup logs, Caller caller) throws RpcException {
+        String name = logs.nameToRead(
+                "subscribe", caller, log.orElseThrow(() -> Arguments.invalid("log", "is required for the topic log")));
         Log head = logs.readable(logs.node().blocks().state(), name, fromIndex);
-        return new Entries(name, fromIndex.orElse(head.getOldest()), style);
+        return new Entries(logs, caller, name, fromIndex.orElse(head.getOldest()));
     }
 
     private static final class Entries implements RowTopic.Rows {
@@ -44,15 +49,21 @@ record LogTopic(
 
         private static final int PAGE_BYTES = 16 << 10;
 
+        private final LogLookup logs;
+        private final Rights rights;
+        private final JsonStyle style;
         private final String log;
         private final long first;
-        private final JsonStyle style;
-        private List<HashedEntry> page = List.of();
+        private final boolean discloses;
+        private List<ReadEntry> page = List.of();
 
-        Entries(String log, long first, JsonStyle style) {
+        Entries(LogLookup logs, Caller caller, String log, long first) {
+            this.logs = logs;
+            this.rights = caller.rights();
+            this.style = caller.style();
             this.log = log;
             this.first = first;
-            this.style = style;
+            this.discloses = EntryReader.disclosesByDefault(logs, rights, log);
         }
 
         @Override
@@ -63,15 +74,35 @@ record LogTopic(
         @Override
         public Optional<RowTopic.Row> read(BlockStore blocks, long index) throws RpcException {
             if (page.isEmpty() || page.getLast().index() < index) {
-                page = blocks.read(
+                Rights now = rights.current();
+                if ((discloses ? now.missingToDecrypt(log) : now.missingToRead(log)).isPresent()) {
+                    throw RpcError.of(
+                                    ErrorCode.PERMISSION_DENIED,
+                                    "the token has lost its scope for the log: ask the node's operator")
+                            .asException();
+                }
+                List<HashedEntry> stored = blocks.read(
                         state -> new LogEntries(new TableReader(state), log).page(index, PAGE_ENTRIES, PAGE_BYTES));
+                page = discloses && !stored.isEmpty() ? disclose(blocks, stored) : ReadEntry.undisclosed(stored);
             }
             if (page.isEmpty()) {
                 LogLookup.requireKept(LogTables.head(new TableReader(blocks.state()), log), index);
                 return Optional.empty();
             }
-            LogEntry entry = LogEntry.of(page.get((int) (index - page.getFirst().index())));
+            LogEntry entry = page.get((int) (index - page.getFirst().index())).shownIn(log);
             return Optional.of(new RowTopic.Row(entry.height(), Json.of(entry, style)));
+        }
+
+        private List<ReadEntry> disclose(BlockStore blocks, List<HashedEntry> stored) throws RpcException {
+            try {
+                return logs.privateLog(blocks.state(), log).disclose(stored);
+            } catch (RpcException tooLongForAClose) {
+                throw RpcError.of(
+                                ErrorCode.NOT_FOUND,
+                                "this node cannot decrypt entry "
+                                        + stored.getFirst().index() + ": log.read says why")
+                        .asException();
+            }
         }
     }
 }

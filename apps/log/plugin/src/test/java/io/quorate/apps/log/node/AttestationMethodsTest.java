@@ -87,7 +87,8 @@ class AttestationMethodsTest extends TokenFixture {
         findings.update(new LogLookup(
                 rpc.node,
                 new CallerNames(
-                        rpc.node, DevelopmentKeys.ALICE.operator().signer().publicKey())));
+                        rpc.node, DevelopmentKeys.ALICE.operator().signer().publicKey()),
+                new Keyring(Optional.empty())));
         return findings.current().stream().map(Finding::text).toList();
     }
 

@@ -20,7 +20,7 @@ NEEDED = {
     "kv": ["Settings", "Call", "Result", "Entry"],
     "log": ["Settings", "Log", "Entry", "Position"],
     "log_v2": ["Settings"],
-    "log_v3": ["Settings", "Call", "Result"],
+    "log_v3": ["Settings", "Call", "Result", "Content"],
     "quorum": ["Settings"],
     "records": ["Periods"],
     "transaction": ["Transaction", "TransactionBody", "TransactionResult"],

@@ -6,6 +6,7 @@ from itertools import count
 from typing import Literal, NamedTuple
 
 from quorate._answers import find, malformed, optional, required
+from quorate._arguments import is_private
 from quorate._batches import TRANSACTION_ENTRIES
 from quorate._claims import Entry
 from quorate._encoding import numbered_id
@@ -34,6 +35,10 @@ class _Step(NamedTuple):
     session: bytes
     if_index: int
     if_revision: int
+
+    def comparable(self) -> _Step:
+        """The call of a private log has ciphertext, so it proves nothing about the content."""
+        return self._replace(content=EntryContent(b"", None, ())) if is_private(self.log) else self
 
 
 class AppendProof(NamedTuple):
@@ -78,7 +83,7 @@ class AppendProof(NamedTuple):
         steps = [_Step(self.log, each.id, each.content, session, self.if_index, self.if_revision) for each in entries]
         verdicts: list[Verdict] = []
         for transaction, size in _transactions(answer, len(steps)):
-            wanted = steps[len(verdicts) : len(verdicts) + size]
+            wanted = [step.comparable() for step in steps[len(verdicts) : len(verdicts) + size]]
             verdicts += self.prover.prove_calls(
                 transaction, "log", (v3.Call, v3.Result), wanted, _steps, self.after, self.deadline
             )[1]
@@ -88,7 +93,7 @@ class AppendProof(NamedTuple):
         """Checks that a refusal holds for this member: it has used the id at that index, or else not at all."""
         if not self.member:
             raise VerificationError("claim", "the node that has refused the append names no member")
-        index = Reader(self.prover, self.log).index_of(node, end, self.member, entry_id)
+        index = Reader(self.prover, self.log, discloses=False).index_of(node, end, self.member, entry_id)
         require(index == conflict, "claim", f"the refusal does not match how {self.member!r} has used the id")
 
     def _prove_entries(self, entries: Sequence[Pending], verdicts: Sequence[Verdict], height: int) -> set[int]:
@@ -122,6 +127,8 @@ class AppendProof(NamedTuple):
         return entries[-1].index
 
     def _matches(self, found: Entry, sent: Pending, verdict: Verdict) -> bool:
+        # Even a conflict needs the text, or a node could feign one by leaving out an opening.
+        require(found.readable, "claim", f"entry {found.index} of {self.log} is not disclosed")
         if self.numbering and self.numbering.session:
             is_named = (found.producer, found.sequence) == (self.numbering.name, sent.sequence)
         else:
@@ -144,13 +151,14 @@ def _steps(call: v3.Call, result: v3.Result) -> Iterator[tuple[_Step, Verdict]]:
     if call.HasField("append"):
         one = call.append
         for verdict in _verdicts(result, 1):
-            yield _Step(one.log, one.id, _content(one), b"", one.if_index, one.if_revision), verdict
+            yield _Step(one.log, one.id, _content(one), b"", one.if_index, one.if_revision).comparable(), verdict
     batch, numbering = call.batch, call.batch.numbering
     sequence = numbering.previous
     for entry, verdict in zip(batch.entries, _verdicts(result, len(batch.entries)), strict=False):
         sequence += 1 + entry.gap
         entry_id = numbered_id(numbering.producer, sequence) if numbering.producer else entry.id
-        yield _Step(batch.log, entry_id, _content(entry), numbering.session, batch.if_index, batch.if_revision), verdict
+        step = _Step(batch.log, entry_id, _content(entry), numbering.session, batch.if_index, batch.if_revision)
+        yield step.comparable(), verdict
 
 
 def _content(entry: v3.Append | v3.NewEntry) -> EntryContent:

@@ -1,11 +1,12 @@
-"""Checks of the caller's arguments. Each returns the valid value, or raises `ValueError` or `TypeError`."""
+"""Checks of the caller's arguments. A check returns the valid value, or raises `ValueError` or `TypeError`."""
 
 import os
 import re
+from contextlib import suppress
 from typing import Any
 
 MAX_INDEX = 2**63 - 1
-LOG_NAME = re.compile(r"(@|[A-Za-z0-9._-]{1,64}/)[A-Za-z0-9._-]{1,64}")
+LOG_NAME = re.compile(r"(@|[A-Za-z0-9._-]{1,64}/)[A-Za-z0-9._-]{1,64}|[A-Za-z0-9._-]{1,64}/\+[A-Za-z0-9._-]{1,63}")
 _KEY = re.compile(r"[A-Za-z0-9._-]{1,64}/[^\x00-\x1f\x7f-\x9f]*")
 _MAX_SECONDS = 365 * 86_400
 
@@ -30,8 +31,16 @@ def path[T](what: str, value: T) -> T:
 def log_name(name: str) -> str:
     # A node would complete a short name, and could so choose whose log is proven.
     if not LOG_NAME.fullmatch(of_type("a log's name", name, str)):
-        raise ValueError(f"{name!r} is not a log's full name: write MEMBER/NAME or @NAME, with 1 to 64 of A-Za-z0-9._-")
+        raise ValueError(
+            f"{name!r} is not a log's full name: write MEMBER/NAME or @NAME, with 1 to 64 of A-Za-z0-9._-, "
+            "or MEMBER/+NAME with up to 63 for a private log"
+        )
     return name
+
+
+def is_private(log: str) -> bool:
+    """The name may lack its member, as in `Client.call`."""
+    return log.split("/", 1)[-1].startswith("+")
 
 
 def member(name: str) -> str:
@@ -76,9 +85,16 @@ def hash_hex(what: str, text: str) -> str:
     return text.lower()
 
 
+def utf8(what: str, text: str) -> bytes:
+    # A UnicodeEncodeError would carry the whole text, which may be private, into a log.
+    with suppress(UnicodeEncodeError):
+        return text.encode()
+    raise ValueError(f"{what} has a surrogate, which UTF-8 cannot encode")
+
+
 def content(what: str, value: bytes | str, limit: int) -> bytes:
     of_type(what, value, bytes, str)
-    encoded = value.encode() if isinstance(value, str) else value
+    encoded = utf8(what, value) if isinstance(value, str) else value
     if len(encoded) > limit:
         raise ValueError(f"{what} must have at most {limit} bytes, not {len(encoded)}")
     return encoded

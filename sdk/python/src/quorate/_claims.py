@@ -1,7 +1,9 @@
 """What receipts prove. All values are immutable. Ids and addresses are in hex, and times in milliseconds since 1970."""
 
 from dataclasses import dataclass, field
+from typing import Any
 
+from quorate._errors import UnreadableEntryError
 from quorate._position import Position
 
 
@@ -37,6 +39,8 @@ class Entry:
 
     `entry_key` is what `Log.read_by_key` selects it by, and `headers` are pairs of a name and a value. If a producer
     has appended it, `sequence` is its number. The entry of a temporary producer has the id `PRODUCER-SEQUENCE`.
+
+    In a private log, `data`, `entry_key` and `headers` are those of the proven plain text. Check `readable` first.
     """
 
     index: int
@@ -51,6 +55,37 @@ class Entry:
     headers: tuple[tuple[str, bytes], ...] = ()
     producer: str | None = None
     sequence: int | None = None
+
+    @property
+    def readable(self) -> bool:
+        """False if this is an entry of a private log that its receipt does not disclose.
+
+        In a read, that is the node's word that the writer has not encrypted it properly. `data`, `entry_key` and
+        `headers` then raise `UnreadableEntryError`. The other fields are proven, so a reader can report it and go on.
+        """
+        return True
+
+
+class UnreadableEntry(Entry):
+    """Raises in place of an empty text, which a caller could not tell from that of an empty entry."""
+
+    @property
+    def readable(self) -> bool:
+        return False
+
+    def __getattribute__(self, name: str) -> Any:
+        if name in ("data", "entry_key", "headers"):
+            raise UnreadableEntryError(f"entry {self.index} of {self.member} is not decrypted: check Entry.readable")
+        return super().__getattribute__(name)
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, UnreadableEntry) and self.position == other.position
+
+    def __hash__(self) -> int:
+        return hash(self.position)
+
+    def __repr__(self) -> str:
+        return f"UnreadableEntry(index={self.index}, id={self.id!r}, member={self.member!r})"
 
 
 @dataclass(frozen=True)

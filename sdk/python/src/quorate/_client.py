@@ -92,7 +92,7 @@ class Client:
         """The key-value store."""
 
     def log(self, name: str) -> Log:
-        """Returns the log with the full name `MEMBER/NAME` or `@NAME`, and sends nothing."""
+        """Returns the log with the full name `MEMBER/NAME`, `MEMBER/+NAME` or `@NAME`, and sends nothing."""
         return Log(self._prover, self._producers, name)
 
     def call(self, method: str, params: Mapping[str, object] | None = None, *, timeout: float | None = None) -> Any:

@@ -83,7 +83,7 @@ def _headers(headers: Headers) -> tuple[tuple[str, bytes], ...]:
     checked: list[tuple[str, bytes]] = []
     for header in headers.items() if isinstance(headers, Mapping) else headers:
         name, value = _arguments.pair("a header", header, "a name and a value")
-        if not 1 <= len(_arguments.of_type("a header's name", name, str).encode()) <= 256:
+        if not 1 <= len(_arguments.utf8("a header's name", _arguments.of_type("a header's name", name, str))) <= 256:
             raise ValueError("a header's name must have 1 to 256 bytes of UTF-8")
         if len(checked) == _MAX_HEADERS:
             raise ValueError(f"an entry must have at most {_MAX_HEADERS} headers")

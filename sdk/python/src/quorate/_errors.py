@@ -77,6 +77,10 @@ class TrimmedError(QuorateError):
         self.oldest = oldest
 
 
+class UnreadableEntryError(QuorateError):
+    """The data, key or headers of an `Entry` were used, although it is not `readable`."""
+
+
 class IdConflictError(QuorateError):
     """Nothing was appended, because the member has used the id for the entry `index`, which has other content."""
 
@@ -164,6 +168,9 @@ class RpcError(QuorateError):
     """A node answered with an error of errors.md, which nothing proves.
 
     `code` is its number, `data` its details, and `reason` is `data.code`, such as `NOT_OWNER`, or else None.
+
+    A private log adds the reasons `NOT_A_READER`, `NO_READER_KEY` and `NOT_GRANTED`. With the last one,
+    `data["readableFrom"]` is the next index that the node can decrypt.
     """
 
     def __init__(self, code: int, message: str, data: Mapping[str, Any]) -> None:

@@ -23,6 +23,7 @@ from quorate._errors import (
 )
 from quorate._process import PerProcess
 from quorate._retries import is_busy, is_temporary, may_have_run
+from quorate._screening import Screening
 
 logger = logging.getLogger("quorate")
 
@@ -59,6 +60,7 @@ class Nodes:
         self._first = endpoints[0]
         self._order = tuple(endpoints)
         self.timeout = timeout
+        self.screening = Screening(has_several_nodes=len(endpoints) > 1)
         self._is_closed = False
         self._closing = PerProcess(threading.Event)
 
@@ -101,7 +103,11 @@ class Nodes:
             pause = min(2 * pause, 0.5)
 
     def read(self, method: str, params: Mapping[str, object], deadline: float) -> Any:
-        return self.run(deadline, lambda node, end: node.call(method, params, end, lean=False))
+        def attempt(node: Endpoint, end: float) -> Any:
+            self.screening.check(node, method, params, end)
+            return node.call(method, params, end, lean=False)
+
+        return self.run(deadline, attempt)
 
     def once(self, method: str, params: Mapping[str, object], deadline: float) -> Any:
         """For a method that may concern the node itself, so that no other can stand in."""

@@ -177,6 +177,8 @@ def _runs(runs: Sequence[wire.Run]) -> None:
         _within("the size of a value", max(map(len, run.values)), 0, _MIB)
         _within("the number of siblings", len(run.siblings), 0, 63)
         _hashes(*run.siblings)
+        require(len(run.openings) in (0, len(run.values)), "form", "the openings are not one for each value")
+        require(all(len(opening) in (0, 32) for opening in run.openings), "form", "an opening does not have 32 bytes")
 
 
 def _execution(claim: wire.ExecutionClaim) -> None:

@@ -81,6 +81,10 @@ class Log:
         The first append creates an own log, and says so through the logger `quorate`. With `if_exists`, it fails
         instead, with an `RpcError` whose reason is `NO_SUCH_LOG`.
 
+        No append creates a private log, and only a node that names its member among the log's readers gets the text.
+        If there is none, the reason is `NO_SUCH_LOG` or `NOT_A_READER`. The call of a private entry is encrypted, so
+        where that is the proof, it shows the id and the result, but not the content.
+
         Raises:
             IndexMismatchError: the entry would provably not have had the index `if_index`.
             IdConflictError: the id was provably used with other content.
@@ -157,12 +161,16 @@ class Log:
         None means that there is no such entry. That is proven for the entries from before version 3 of the module
         `log`, and is the node's word for later ones. So is the id of a later one that was deleted.
 
+        In a private log, the receipt discloses nothing, so the entry is not `readable`. For its text, call
+        `read(after=found.start, limit=1)`.
+
         Raises:
             TrimmedError: the entry was deleted, and its id is still known.
         """
         member, entry_id = _arguments.member(member), _arguments.entry_id(id)
+        reader = Reader(self._prover, self.name, discloses=False)
         return self._nodes.run(
-            self._nodes.deadline(timeout), lambda node, end: self._reader.find(node, end, member, entry_id)
+            self._nodes.deadline(timeout), lambda node, end: reader.find(node, end, member, entry_id)
         )
 
     def read(
@@ -179,6 +187,9 @@ class Log:
         They begin `after` a position, or with the `last` N entries, or else with the oldest. `limit` is at most 8,192.
         If there is no such entry yet, the call waits up to `wait` seconds for one, which do not count against
         `timeout`. To continue, pass the result's `position` as `after`.
+
+        A private log needs a node of one of its readers, and may have entries that are not `readable`. The result's
+        `receipt` discloses its entries to whoever gets it.
 
         Raises:
             HistoryChangedError: the position is of another history or, as `ChainChangedError`, of another chain.
@@ -198,7 +209,8 @@ class Log:
         """Returns up to `limit` entries with this key, or fewer if they are large, from `first` or the oldest on.
 
         Each entry is proven, but **nothing proves that none is left out**. `limit` is at most 1,000. To continue, pass
-        the index after the last entry as `first`, until the result has no entries.
+        the index after the last entry as `first`, until the result has no entries. In a private log, it may
+        also have entries that are not `readable`, whose key is unknown.
 
         Raises:
             TrimmedError: the entry with the index `first` was deleted.

@@ -96,6 +96,7 @@ class Prover:
     def _fetch[C: Claim](
         self, node: Endpoint, end: float, params: Mapping[str, object], verify: Callable[[bytes], C]
     ) -> C:
+        self.nodes.screening.check(node, "chain.receipt", params, end)
         receipt = required_bytes(node.call("chain.receipt", {**params, **self._origin}, end), "receipt")
         try:
             return verify(receipt)

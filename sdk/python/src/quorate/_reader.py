@@ -6,6 +6,7 @@ from contextlib import contextmanager, suppress
 from functools import partial
 
 from quorate._answers import optional
+from quorate._arguments import is_private
 from quorate._claims import Entry, LogRange, LogSelection, Rows
 from quorate._encoding import decode
 from quorate._endpoint import Endpoint
@@ -37,10 +38,12 @@ _PAUSE_SECONDS = 0.25
 
 
 class Reader:
-    def __init__(self, prover: Prover, log: str) -> None:
+    def __init__(self, prover: Prover, log: str, *, discloses: bool = True) -> None:
+        """Unless it `discloses`, the entries of a private log stay unreadable, and any node can prove them."""
         self._prover = prover
         self._nodes = prover.nodes
         self._log = log
+        self._discloses = discloses
 
     def page(self, after: Position | None, last: int | None, limit: int, deadline: float) -> LogRange:
         if after is None:
@@ -52,7 +55,7 @@ class Reader:
         while True:
             began = time.monotonic()
             seconds = max(0, min(until - began, _POLL_SECONDS))
-            self._nodes.poll("log.read", {"log": self._log, "from": after.index + 1, "limit": 1}, seconds)
+            self._nodes.poll("log.read", {**self._params(disclose=False), "from": after.index + 1, "limit": 1}, seconds)
             page = self.page(after, None, limit, self._nodes.deadline(timeout))
             if page.entries or time.monotonic() >= until:
                 return page
@@ -103,7 +106,7 @@ class Reader:
         def verify(receipt: bytes) -> LogSelection:
             return _at_most(limit, self._prover.verifier.verify_selection(receipt, self._log, key, first))
 
-        params = {"log": self._log, "entryKeyHex": key, "limit": limit}
+        params = {**self._params(self._discloses), "entryKeyHex": key, "limit": limit}
         with self._proving_deletion(node, end, first or 1, 0):
             return self._prover.prove(node, end, {**params, "fromIndex": first} if first else params, verify)
 
@@ -166,11 +169,18 @@ class Reader:
         except RpcError as error:
             if error.reason != "TRIMMED":
                 raise
-            oldest = self._range(node, end, _BEYOND_THE_END, 1, min_height).oldest
+            oldest = self._bounds(node, end, min_height).oldest
             require(
                 oldest > first, "claim", f"the node says that entry {first} was deleted, but proves that it is kept"
             )
             raise TrimmedError(self._log, first, oldest) from None
+
+    def _params(self, disclose: bool) -> dict[str, object]:
+        # A node of 0.7.0 refuses the parameter, and a later one may disclose unless it is told not to.
+        return {"log": self._log, "disclose": disclose} if is_private(self._log) else {"log": self._log}
+
+    def _bounds(self, node: Endpoint, end: float, min_height: int = 0) -> LogRange:
+        return Reader(self._prover, self._log, discloses=False)._range(node, end, _BEYOND_THE_END, 1, min_height)
 
     def _range(self, node: Endpoint, end: float, first: int | None, limit: int, min_height: int = 0) -> LogRange:
         """Without `first`, the range begins with the oldest entry of its block."""
@@ -180,13 +190,13 @@ class Reader:
             require(first or proven.start.index == proven.oldest - 1, "claim", "it lacks the oldest entry")
             return _at_most(limit, proven)
 
-        params = {"log": self._log, "limit": limit, "minHeight": min_height}
+        params = {**self._params(self._discloses), "limit": limit, "minHeight": min_height}
         return self._prover.prove(node, end, {**params, "fromIndex": first} if first else params, verify)
 
     def _first_page(self, node: Endpoint, end: float, last: int | None, limit: int) -> LogRange:
         if last is None:
             return self._kept(node, end, 1, limit)
-        bounds = self._range(node, end, _BEYOND_THE_END, 1)
+        bounds = self._bounds(node, end)
         return self._kept(node, end, bounds.newest - last + 1, limit) if last else bounds
 
     def _kept(self, node: Endpoint, end: float, first: int, limit: int) -> LogRange:

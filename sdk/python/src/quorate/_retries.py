@@ -12,7 +12,7 @@ SIGNED_METHODS = frozenset(
 _TRANSACTION_REFUSED = -32001
 _NOT_FINAL_IN_TIME = -32002
 _OVERLOADED = -32005
-_NO_INSTANCE_KEY = -32006
+NO_INSTANCE_KEY = -32006
 _STORAGE_FAILED = -32011
 _STALE = -32012
 _INTERNAL_ERROR = -32603
@@ -44,7 +44,7 @@ def is_temporary(failure: QuorateError) -> bool:
 
 def is_about_the_write(failure: QuorateError) -> bool:
     """Whether the node has rejected the write itself, so that no other node should get it."""
-    return isinstance(failure, RpcError) and not is_busy(failure) and failure.code != _NO_INSTANCE_KEY
+    return isinstance(failure, RpcError) and not is_busy(failure) and failure.code != NO_INSTANCE_KEY
 
 
 def refuses_producers(failure: QuorateError | None) -> bool:

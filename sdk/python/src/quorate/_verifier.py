@@ -111,14 +111,18 @@ class Verifier:
     def verify_selection(
         self, receipt: bytes, log: str, entry_key: bytes | str, first: int | None = None
     ) -> LogSelection:
-        """Demands entries of this log that have this key, and no index below `first`. Others may be left out."""
+        """Demands entries of this log that have this key, and no index below `first`. Others may be left out.
+
+        It also accepts entries that are not `readable`, whose key is unknown.
+        """
         _arguments.log_name(log)
         _arguments.indexes(first, None)
         key = _arguments.entry_key(entry_key)
         claim = self._verify_as(LogSelection, receipt, "entries of a log")
         require(claim.log == log, "claim", f"it is about the log {claim.log}, not {log}")
         for entry in claim.entries:
-            require(entry.entry_key == key, "claim", f"entry {entry.index} does not have the key")
+            may_have_key = not entry.readable or entry.entry_key == key
+            require(may_have_key, "claim", f"entry {entry.index} does not have the key")
             require(entry.index >= (first or 1), "claim", f"entry {entry.index} is before index {first}")
         return claim
 

@@ -8,6 +8,7 @@ from quorate._endpoint import Endpoint
 from quorate._errors import OutcomeUnknownError, QuorateError
 from quorate._failover import BacklogError, Nodes, StopError, UnsuitableNodeError
 from quorate._retries import backlog_seconds, is_about_the_write, may_have_run
+from quorate._screening import Screening
 
 # A short read that a stale node refuses, and whose answer names the chain. Such a node would accept a write, and never
 # finalize it.
@@ -65,7 +66,7 @@ class Write:
 
     def send(self, nodes: Nodes, deadline: float) -> Any:
         try:
-            return nodes.run(deadline, lambda node, end: self._attempt(node, end, deadline))
+            return nodes.run(deadline, lambda node, end: self._attempt(nodes.screening, node, end, deadline))
         except QuorateError as failure:
             self.failure = failure
             if self.ambiguous is None:
@@ -87,7 +88,7 @@ class Write:
     def unknown(self, cause: QuorateError) -> OutcomeUnknownError:
         return OutcomeUnknownError(self._method, cause, self._entry_id, self.member, self._remedy)
 
-    def _attempt(self, node: Endpoint, end: float, deadline: float) -> Any:
+    def _attempt(self, screening: Screening, node: Endpoint, end: float, deadline: float) -> Any:
         if self._is_abandoned:
             raise StopError(QuorateError("the write was abandoned"))
         probes, self._probes = self._probes, True
@@ -96,6 +97,7 @@ class Write:
             raise UnsuitableNodeError(f"it is not a node of the member {self.member!r}")
         if probes:
             node.call(_PROBE, {}, end)
+        screening.check(node, self._method, self._params, end)
         if member and self._numbered_by not in (None, member):
             raise StopError(OtherMemberError(f"it is not a node of the member {self._numbered_by!r}"))
         try:

@@ -8,6 +8,7 @@ import hashlib
 import io
 import json
 from collections import Counter
+from collections.abc import Sequence
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -16,7 +17,9 @@ import pytest
 
 import quorate
 from quorate._encoding import Header, sha256, transaction_id, validators_hash, vote_message
+from quorate._envelope import open_entry
 from quorate._merkle import is_in_list, is_in_state
+from quorate._proto import log_pb2
 from quorate._proto import wire_pb2 as wire
 from quorate._proto.transaction_pb2 import Transaction
 from quorate._signatures import is_valid, scheme_named
@@ -130,6 +133,34 @@ def test_the_id_of_a_built_in_chain(name: str) -> None:
     assert f"{name}={quorate.Genesis.load(REPOSITORY / f'config/chains/{name}.json').chain_id}" in ids.splitlines()
 
 
+def text_of(entry: quorate.Entry) -> Case | None:
+    if not entry.readable:
+        return None
+    headers = [f"{name}={value.hex()}" for name, value in entry.headers]
+    return {"data": entry.data.hex(), "key": (entry.entry_key or b"").hex(), "headers": headers}
+
+
+def assert_entries(case: Case, entries: Sequence[quorate.Entry]) -> None:
+    assert [f"{entry.index}:{entry.position.hash}" for entry in entries] == case["entries"]
+    if "texts" in case:
+        assert [text_of(entry) for entry in entries] == case["texts"]
+    else:
+        assert all(entry.readable for entry in entries)
+
+
+@each("private-logs")
+def test_envelope(case: Case) -> None:
+    def opened(envelope: bytes, log: str = case["log"]) -> bytes | None:
+        entry = log_pb2.Entry(member=case["member"], id=case["id"], data=envelope)
+        content = open_entry(log, entry, unhex(case["opening"]))
+        return None if content is None else content.SerializeToString()
+
+    envelope = unhex(case["envelope"])
+    assert opened(envelope) == unhex(case["content"])
+    assert opened(envelope, "alice/+other") is None
+    assert all(opened(envelope[:length]) is None for length in range(len(envelope)))
+
+
 @each("receipts")
 def test_receipt(case: Case) -> None:
     def verify() -> quorate.Claim:
@@ -152,7 +183,7 @@ def test_receipt(case: Case) -> None:
         assert (type(claim) is quorate.LogSelection) == ("selection" in case)
         if isinstance(claim, quorate.LogSelection):
             assert f"{claim.log} {claim.oldest} {claim.newest}" == case.get("range", case.get("selection"))
-            assert [f"{entry.index}:{entry.position.hash}" for entry in claim.entries] == case["entries"]
+            assert_entries(case, claim.entries)
 
 
 def refused() -> pytest.RaisesExc[quorate.VerificationError]:
@@ -244,7 +275,7 @@ def test_export(case: Case) -> None:
         return
     whole = verifier.verify_export(Trickle(file), case["log"], entries.append, **part)
     assert (str(whole.block), f"{whole.log} {whole.first} {whole.last}") == (case["block"], case["range"])
-    assert [f"{entry.index}:{entry.position.hash}" for entry in entries] == case["entries"]
+    assert_entries(case, entries)
     with pytest.raises(quorate.VerificationError, match='"claim"'):
         verifier.verify_export(io.BytesIO(file), "@other")
     with pytest.raises(quorate.UnsupportedReceiptError, match="verify_export"):

@@ -23,7 +23,7 @@ class Settings(_message.Message):
     def __init__(self, max_bytes: _Optional[int] = ..., max_logs: _Optional[int] = ..., shared: _Optional[_Iterable[_Union[_log_pb2.SharedLog, _Mapping]]] = ..., expiring: _Optional[_Iterable[str]] = ..., max_producers: _Optional[int] = ...) -> None: ...
 
 class Call(_message.Message):
-    __slots__ = ("append", "trim", "attest", "attest_again", "share", "batch", "open_producer")
+    __slots__ = ("append", "trim", "attest", "attest_again", "share", "batch", "open_producer", "share_private", "grant", "request_keys", "publish_key")
     APPEND_FIELD_NUMBER: _ClassVar[int]
     TRIM_FIELD_NUMBER: _ClassVar[int]
     ATTEST_FIELD_NUMBER: _ClassVar[int]
@@ -31,6 +31,10 @@ class Call(_message.Message):
     SHARE_FIELD_NUMBER: _ClassVar[int]
     BATCH_FIELD_NUMBER: _ClassVar[int]
     OPEN_PRODUCER_FIELD_NUMBER: _ClassVar[int]
+    SHARE_PRIVATE_FIELD_NUMBER: _ClassVar[int]
+    GRANT_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_KEYS_FIELD_NUMBER: _ClassVar[int]
+    PUBLISH_KEY_FIELD_NUMBER: _ClassVar[int]
     append: Append
     trim: _log_pb2.Trim
     attest: _log_pb2.Attest
@@ -38,10 +42,14 @@ class Call(_message.Message):
     share: _log_v2_pb2.Share
     batch: Batch
     open_producer: OpenProducer
-    def __init__(self, append: _Optional[_Union[Append, _Mapping]] = ..., trim: _Optional[_Union[_log_pb2.Trim, _Mapping]] = ..., attest: _Optional[_Union[_log_pb2.Attest, _Mapping]] = ..., attest_again: _Optional[_Union[_log_pb2.Attest, _Mapping]] = ..., share: _Optional[_Union[_log_v2_pb2.Share, _Mapping]] = ..., batch: _Optional[_Union[Batch, _Mapping]] = ..., open_producer: _Optional[_Union[OpenProducer, _Mapping]] = ...) -> None: ...
+    share_private: SharePrivate
+    grant: Grant
+    request_keys: RequestKeys
+    publish_key: PublishKey
+    def __init__(self, append: _Optional[_Union[Append, _Mapping]] = ..., trim: _Optional[_Union[_log_pb2.Trim, _Mapping]] = ..., attest: _Optional[_Union[_log_pb2.Attest, _Mapping]] = ..., attest_again: _Optional[_Union[_log_pb2.Attest, _Mapping]] = ..., share: _Optional[_Union[_log_v2_pb2.Share, _Mapping]] = ..., batch: _Optional[_Union[Batch, _Mapping]] = ..., open_producer: _Optional[_Union[OpenProducer, _Mapping]] = ..., share_private: _Optional[_Union[SharePrivate, _Mapping]] = ..., grant: _Optional[_Union[Grant, _Mapping]] = ..., request_keys: _Optional[_Union[RequestKeys, _Mapping]] = ..., publish_key: _Optional[_Union[PublishKey, _Mapping]] = ...) -> None: ...
 
 class Append(_message.Message):
-    __slots__ = ("log", "data", "id", "if_index", "if_revision", "entry_key", "headers")
+    __slots__ = ("log", "data", "id", "if_index", "if_revision", "entry_key", "headers", "generation")
     LOG_FIELD_NUMBER: _ClassVar[int]
     DATA_FIELD_NUMBER: _ClassVar[int]
     ID_FIELD_NUMBER: _ClassVar[int]
@@ -49,6 +57,7 @@ class Append(_message.Message):
     IF_REVISION_FIELD_NUMBER: _ClassVar[int]
     ENTRY_KEY_FIELD_NUMBER: _ClassVar[int]
     HEADERS_FIELD_NUMBER: _ClassVar[int]
+    GENERATION_FIELD_NUMBER: _ClassVar[int]
     log: str
     data: bytes
     id: str
@@ -56,21 +65,24 @@ class Append(_message.Message):
     if_revision: int
     entry_key: bytes
     headers: _containers.RepeatedCompositeFieldContainer[_log_pb2.Header]
-    def __init__(self, log: _Optional[str] = ..., data: _Optional[bytes] = ..., id: _Optional[str] = ..., if_index: _Optional[int] = ..., if_revision: _Optional[int] = ..., entry_key: _Optional[bytes] = ..., headers: _Optional[_Iterable[_Union[_log_pb2.Header, _Mapping]]] = ...) -> None: ...
+    generation: int
+    def __init__(self, log: _Optional[str] = ..., data: _Optional[bytes] = ..., id: _Optional[str] = ..., if_index: _Optional[int] = ..., if_revision: _Optional[int] = ..., entry_key: _Optional[bytes] = ..., headers: _Optional[_Iterable[_Union[_log_pb2.Header, _Mapping]]] = ..., generation: _Optional[int] = ...) -> None: ...
 
 class Batch(_message.Message):
-    __slots__ = ("log", "numbering", "if_index", "if_revision", "entries")
+    __slots__ = ("log", "numbering", "if_index", "if_revision", "entries", "generation")
     LOG_FIELD_NUMBER: _ClassVar[int]
     NUMBERING_FIELD_NUMBER: _ClassVar[int]
     IF_INDEX_FIELD_NUMBER: _ClassVar[int]
     IF_REVISION_FIELD_NUMBER: _ClassVar[int]
     ENTRIES_FIELD_NUMBER: _ClassVar[int]
+    GENERATION_FIELD_NUMBER: _ClassVar[int]
     log: str
     numbering: Numbering
     if_index: int
     if_revision: int
     entries: _containers.RepeatedCompositeFieldContainer[NewEntry]
-    def __init__(self, log: _Optional[str] = ..., numbering: _Optional[_Union[Numbering, _Mapping]] = ..., if_index: _Optional[int] = ..., if_revision: _Optional[int] = ..., entries: _Optional[_Iterable[_Union[NewEntry, _Mapping]]] = ...) -> None: ...
+    generation: int
+    def __init__(self, log: _Optional[str] = ..., numbering: _Optional[_Union[Numbering, _Mapping]] = ..., if_index: _Optional[int] = ..., if_revision: _Optional[int] = ..., entries: _Optional[_Iterable[_Union[NewEntry, _Mapping]]] = ..., generation: _Optional[int] = ...) -> None: ...
 
 class Numbering(_message.Message):
     __slots__ = ("producer", "session", "previous", "last")
@@ -108,8 +120,60 @@ class OpenProducer(_message.Message):
     session: bytes
     def __init__(self, log: _Optional[str] = ..., producer: _Optional[str] = ..., session: _Optional[bytes] = ...) -> None: ...
 
+class SharePrivate(_message.Message):
+    __slots__ = ("terms", "generation", "check", "wraps")
+    TERMS_FIELD_NUMBER: _ClassVar[int]
+    GENERATION_FIELD_NUMBER: _ClassVar[int]
+    CHECK_FIELD_NUMBER: _ClassVar[int]
+    WRAPS_FIELD_NUMBER: _ClassVar[int]
+    terms: _log_v2_pb2.Share
+    generation: int
+    check: bytes
+    wraps: _containers.RepeatedCompositeFieldContainer[Wrap]
+    def __init__(self, terms: _Optional[_Union[_log_v2_pb2.Share, _Mapping]] = ..., generation: _Optional[int] = ..., check: _Optional[bytes] = ..., wraps: _Optional[_Iterable[_Union[Wrap, _Mapping]]] = ...) -> None: ...
+
+class Wrap(_message.Message):
+    __slots__ = ("generation", "reader", "sealed")
+    GENERATION_FIELD_NUMBER: _ClassVar[int]
+    READER_FIELD_NUMBER: _ClassVar[int]
+    SEALED_FIELD_NUMBER: _ClassVar[int]
+    generation: int
+    reader: Reader
+    sealed: bytes
+    def __init__(self, generation: _Optional[int] = ..., reader: _Optional[_Union[Reader, _Mapping]] = ..., sealed: _Optional[bytes] = ...) -> None: ...
+
+class Reader(_message.Message):
+    __slots__ = ("member", "key_hash")
+    MEMBER_FIELD_NUMBER: _ClassVar[int]
+    KEY_HASH_FIELD_NUMBER: _ClassVar[int]
+    member: str
+    key_hash: bytes
+    def __init__(self, member: _Optional[str] = ..., key_hash: _Optional[bytes] = ...) -> None: ...
+
+class Grant(_message.Message):
+    __slots__ = ("log", "wraps")
+    LOG_FIELD_NUMBER: _ClassVar[int]
+    WRAPS_FIELD_NUMBER: _ClassVar[int]
+    log: str
+    wraps: _containers.RepeatedCompositeFieldContainer[Wrap]
+    def __init__(self, log: _Optional[str] = ..., wraps: _Optional[_Iterable[_Union[Wrap, _Mapping]]] = ...) -> None: ...
+
+class RequestKeys(_message.Message):
+    __slots__ = ("members",)
+    MEMBERS_FIELD_NUMBER: _ClassVar[int]
+    members: _containers.RepeatedScalarFieldContainer[str]
+    def __init__(self, members: _Optional[_Iterable[str]] = ...) -> None: ...
+
+class PublishKey(_message.Message):
+    __slots__ = ("key", "replace")
+    KEY_FIELD_NUMBER: _ClassVar[int]
+    REPLACE_FIELD_NUMBER: _ClassVar[int]
+    key: bytes
+    replace: bool
+    def __init__(self, key: _Optional[bytes] = ..., replace: _Optional[bool] = ...) -> None: ...
+
 class Result(_message.Message):
-    __slots__ = ("appended", "repeated", "conflict", "unmet", "trimmed", "attested", "shared", "placed", "overtaken", "opened")
+    __slots__ = ("appended", "repeated", "conflict", "unmet", "trimmed", "attested", "shared", "placed", "overtaken", "opened", "stored")
     APPENDED_FIELD_NUMBER: _ClassVar[int]
     REPEATED_FIELD_NUMBER: _ClassVar[int]
     CONFLICT_FIELD_NUMBER: _ClassVar[int]
@@ -120,6 +184,7 @@ class Result(_message.Message):
     PLACED_FIELD_NUMBER: _ClassVar[int]
     OVERTAKEN_FIELD_NUMBER: _ClassVar[int]
     OPENED_FIELD_NUMBER: _ClassVar[int]
+    STORED_FIELD_NUMBER: _ClassVar[int]
     appended: int
     repeated: int
     conflict: int
@@ -130,7 +195,8 @@ class Result(_message.Message):
     placed: Placed
     overtaken: int
     opened: int
-    def __init__(self, appended: _Optional[int] = ..., repeated: _Optional[int] = ..., conflict: _Optional[int] = ..., unmet: _Optional[int] = ..., trimmed: _Optional[_Union[_log_pb2.Trimmed, _Mapping]] = ..., attested: _Optional[_Union[_log_pb2.AttestOutcome, str]] = ..., shared: _Optional[int] = ..., placed: _Optional[_Union[Placed, _Mapping]] = ..., overtaken: _Optional[int] = ..., opened: _Optional[int] = ...) -> None: ...
+    stored: int
+    def __init__(self, appended: _Optional[int] = ..., repeated: _Optional[int] = ..., conflict: _Optional[int] = ..., unmet: _Optional[int] = ..., trimmed: _Optional[_Union[_log_pb2.Trimmed, _Mapping]] = ..., attested: _Optional[_Union[_log_pb2.AttestOutcome, str]] = ..., shared: _Optional[int] = ..., placed: _Optional[_Union[Placed, _Mapping]] = ..., overtaken: _Optional[int] = ..., opened: _Optional[int] = ..., stored: _Optional[int] = ...) -> None: ...
 
 class Placed(_message.Message):
     __slots__ = ("count", "first", "repeated", "conflict")
@@ -151,3 +217,13 @@ class Repeated(_message.Message):
     position: int
     index: int
     def __init__(self, position: _Optional[int] = ..., index: _Optional[int] = ...) -> None: ...
+
+class Content(_message.Message):
+    __slots__ = ("data", "entry_key", "headers")
+    DATA_FIELD_NUMBER: _ClassVar[int]
+    ENTRY_KEY_FIELD_NUMBER: _ClassVar[int]
+    HEADERS_FIELD_NUMBER: _ClassVar[int]
+    data: bytes
+    entry_key: bytes
+    headers: _containers.RepeatedCompositeFieldContainer[_log_pb2.Header]
+    def __init__(self, data: _Optional[bytes] = ..., entry_key: _Optional[bytes] = ..., headers: _Optional[_Iterable[_Union[_log_pb2.Header, _Mapping]]] = ...) -> None: ...

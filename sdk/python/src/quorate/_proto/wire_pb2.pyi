@@ -125,12 +125,14 @@ class EntriesClaim(_message.Message):
     def __init__(self, entries: _Optional[_Iterable[_Union[EntryClaim, _Mapping]]] = ..., predecessors: _Optional[_Iterable[bytes]] = ..., runs: _Optional[_Iterable[_Union[Run, _Mapping]]] = ...) -> None: ...
 
 class Run(_message.Message):
-    __slots__ = ("values", "siblings")
+    __slots__ = ("values", "siblings", "openings")
     VALUES_FIELD_NUMBER: _ClassVar[int]
     SIBLINGS_FIELD_NUMBER: _ClassVar[int]
+    OPENINGS_FIELD_NUMBER: _ClassVar[int]
     values: _containers.RepeatedScalarFieldContainer[bytes]
     siblings: _containers.RepeatedScalarFieldContainer[bytes]
-    def __init__(self, values: _Optional[_Iterable[bytes]] = ..., siblings: _Optional[_Iterable[bytes]] = ...) -> None: ...
+    openings: _containers.RepeatedScalarFieldContainer[bytes]
+    def __init__(self, values: _Optional[_Iterable[bytes]] = ..., siblings: _Optional[_Iterable[bytes]] = ..., openings: _Optional[_Iterable[bytes]] = ...) -> None: ...
 
 class Leaf(_message.Message):
     __slots__ = ("key_hash", "value_hash")

@@ -22,7 +22,7 @@ def campaign(log, name, timeout_seconds=6):
         page = patiently(log.read, after=position, wait=max(0, deadline - time.monotonic()))
         position = page.position
         for entry in page.entries:
-            if claim := CLAIM.fullmatch(entry.data.decode(errors="replace")):
+            if entry.readable and (claim := CLAIM.fullmatch(entry.data.decode(errors="replace"))):
                 leader, term = claim[1], int(claim[2])
                 deadline = time.monotonic() + (timeout_seconds / 3 if term == own_term else timeout_seconds)
         if position.index < page.newest:

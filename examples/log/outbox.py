@@ -66,7 +66,10 @@ def follow(database, log):
         if saved == NOTHING_READ and entry.index > 1:
             logging.warning("beginning at entry %s, because the earlier ones were trimmed", entry.index)
         with database.transaction():
-            database.execute("INSERT INTO inbox (member, payload) VALUES (%s, %s)", [entry.member, entry.data])
+            if entry.readable:
+                database.execute("INSERT INTO inbox (member, payload) VALUES (%s, %s)", [entry.member, entry.data])
+            else:
+                logging.error("skipping entry %s, which %s has not encrypted properly", entry.index, entry.member)
             moved = database.execute(
                 "UPDATE positions SET position = %s WHERE log = %s AND position = %s", [str(entry.position), log.name, saved]
             )

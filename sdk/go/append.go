@@ -39,6 +39,10 @@ type Appended struct {
 // is reported to the logger. In a log of version 3, it is also the node's word that the id of an unmet append was not
 // used before this call, and that the deleted entry of a conflict was this member's.
 //
+// The node encrypts the entry of a private log, MEMBER/+NAME, so the client first asks it for the log's readers. If its
+// member is none, or the log does not exist, it gets no text, and the next node is tried. The error is then an
+// [*RPCError] with the code NOT_A_READER or NO_SUCH_LOG. The content of a deleted private entry is the node's word.
+//
 // Without an ID, the entry is numbered by a temporary producer, and is known by the id PRODUCER-N. It gets a random id
 // if it has IfIndex, if the chain has just refused a producer, or if 64 other calls append to the log in this way.
 //

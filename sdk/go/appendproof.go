@@ -121,7 +121,8 @@ func (a *appending) placementsIn(encodedCall, encodedResult []byte, entries []Ne
 		sequence += 1 + e.Gap
 		sent := Entry{Data: e.Data, Key: e.EntryKey, Headers: headersOf(e.Headers),
 			ID: idOf(e.Id, producer, sequence), Producer: producer, Sequence: sequence}
-		if !a.isNamedLike(entries[i], sent) || !entries[i].hasContentOf(sent) {
+		// A transaction has only the ciphertext of a private entry.
+		if !a.isNamedLike(entries[i], sent) || !(isPrivate(a.log) || entries[i].hasContentOf(sent)) {
 			return placements[:i]
 		}
 	}
@@ -168,11 +169,11 @@ func (a *appending) isNamedLike(own NewEntry, e Entry) bool {
 func (a *appending) proveRefusal(ctx context.Context, own NewEntry, refusal placement, height int64) error {
 	c := a.client
 	index, err := failover(ctx, c, &c.reader, func(ctx context.Context, n *node) (int64, error) {
-		index, _, err := c.findAt(ctx, n, a.log, a.Member, own.ID, height)
+		index, _, err := c.findAt(ctx, n, rangeQuery{log: a.log, minHeight: height}, a.Member, own.ID)
 		// A node can hide an id of the tree, but a lost attempt can only have appended at IfIndex.
 		if err == nil && index == 0 && a.isPending && a.IfIndex < refusal.NextIndex {
 			var found Range
-			found, err = c.rangeAt(ctx, n, a.log, a.IfIndex, 1, height)
+			found, err = c.rangeAt(ctx, n, rangeQuery{log: a.log, first: a.IfIndex, limit: 1, minHeight: height})
 			if len(found.Entries) == 1 && found.Entries[0].Member == a.Member && found.Entries[0].ID == own.ID {
 				index = a.IfIndex
 			}
@@ -207,11 +208,22 @@ func (a *appending) proveEntries(
 	if len(results) <= transactionEntries {
 		span = transactionEntries
 	}
+	// A sealed entry proves neither that it has the content, nor that it has another.
+	isWithheld := func(e Entry) bool {
+		_, isWanted := wanted[e.Index]
+		return isWanted && e.Sealed
+	}
 	for indexes := slices.Sorted(maps.Keys(wanted)); len(indexes) > 0; {
 		first := indexes[0]
 		near := slices.DeleteFunc(slices.Clone(indexes), func(index int64) bool { return index-first >= span })
+		limit := int(slices.Max(near) - first + 1)
+		query := rangeQuery{log: a.log, first: first, limit: limit, minHeight: height, needsText: true}
 		found, err := failover(ctx, c, &c.reader, func(ctx context.Context, n *node) (Range, error) {
-			return c.rangeAt(ctx, n, a.log, first, int(slices.Max(near)-first+1), height)
+			found, err := c.rangeAt(ctx, n, query)
+			if err == nil && slices.ContainsFunc(found.Entries, isWithheld) {
+				err = refuse("claim", "it does not disclose the entry at the index that the node has answered")
+			}
+			return found, err
 		})
 		reached := found.Next.Index
 		if trimmed, ok := errors.AsType[*TrimmedError](err); ok {

@@ -15,7 +15,8 @@ var (
 		"log.agreement", "log.find", "log.get", "log.list", "log.read",
 	}
 	signedMethods = []string{
-		"kv.delete", "kv.put", "log.append", "log.appendBatch", "log.attest", "log.openProducer", "log.share", "log.trim",
+		"kv.delete", "kv.put", "log.append", "log.appendBatch", "log.attest", "log.grant", "log.openProducer",
+		"log.share", "log.trim",
 	}
 )
 
@@ -24,9 +25,10 @@ var (
 //
 //   - The reads among log.*, and kv.list, kv.watch, chain.head and chain.receipt are repeated at any node.
 //   - The writes among log.*, and kv.put and kv.delete are repeated only if nothing was sent.
-//   - Every other method is sent once, to the client's first node.
+//   - Every other method, and log.publishKey, is sent once, to the client's first node.
 //
-// Except in the first case, a call that may have taken effect fails with an [*OutcomeUnknownError].
+// Except in the first case, a call that may have taken effect fails with an [*OutcomeUnknownError]. The text of a
+// private log goes only to a reader's node, as in [Client.Append].
 func (c *Client) Call(ctx context.Context, method string, arguments map[string]any, result any) error {
 	if target := reflect.ValueOf(result); result != nil && (target.Kind() != reflect.Pointer || target.IsNil()) {
 		return invalid("the result must be nil or point to a value, and this %T does not", result)

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"quorate.io/sdk/go/internal/pb/logpb"
+	"quorate.io/sdk/go/internal/pb/logv3pb"
 	"quorate.io/sdk/go/internal/pb/recordspb"
 	"quorate.io/sdk/go/internal/pb/wirepb"
 )
@@ -47,6 +48,26 @@ func (r *receipt) checkClaim(h header) error {
 	if (len(predecessors) > 0 && last.Kind != "log/entries") || !areLinked(predecessors, last.Value) ||
 		!all(r.GetEntries().GetRuns(), func(run *wirepb.Run) bool { return commitsTo(entries[0], run) }) {
 		return refuse("links", "an entry was changed, left out or moved")
+	}
+	return r.checkOpenings(entries[0].Name)
+}
+
+// checkOpenings also keeps the plain texts, so that nothing is decrypted twice.
+func (r *receipt) checkOpenings(log string) error {
+	for _, run := range r.GetEntries().GetRuns() {
+		if len(run.Openings) > 0 && !isPrivate(log) {
+			return refuse("opening", "it has openings, but its log is not private")
+		}
+		texts := make([]*logv3pb.Content, len(run.Openings))
+		for i, opening := range run.Openings {
+			if len(opening) == 0 {
+				continue
+			}
+			if texts[i] = openEntry(log, run.Values[i], opening); texts[i] == nil {
+				return refuse("opening", "an opening does not decrypt its entry")
+			}
+		}
+		r.texts = append(r.texts, texts)
 	}
 	return nil
 }

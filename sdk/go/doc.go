@@ -12,6 +12,8 @@
 //     it likes.
 //   - The member that a node belongs to, unless [AppendOptions] names it, [Appended.Repeated] and [StatusRepeated].
 //   - That [Client.ReadByKey] has left out no entry and, in a log of version 3, that an id is unused.
+//   - In a private log, that the node's member is a reader, that an [Entry.Sealed] is unreadable, and the content of an
+//     appended entry that was deleted before it could be proven.
 //   - That a node is on another chain. This ends a call only if no other node answers.
 //   - That a proven block is the newest. A node can hide what happened within [Config.MaxAge], but never goes back
 //     behind a block that the client has proven before.

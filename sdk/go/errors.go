@@ -119,6 +119,7 @@ type RPCError struct {
 		Parameter        string // the parameter that was refused
 		Lagging          bool   // whether the node is catching up
 		RetryAfterMillis int64
+		ReadableFrom     int64 // with NOT_GRANTED, the next index that the node can decrypt; 0 if there is none
 	}
 }
 

@@ -120,7 +120,7 @@ func (e *callError) Unwrap() error { return e.decisive() }
 
 func (e *callError) decisive() (decisive error) {
 	for _, err := range e.errs {
-		if err != nil && (decisive == nil || classify(err) > classify(decisive)) {
+		if err != nil && (decisive == nil || saysMore(err, decisive)) {
 			decisive = err
 		}
 	}
@@ -130,6 +130,14 @@ func (e *callError) decisive() (decisive error) {
 		return e.errs[down]
 	}
 	return decisive
+}
+
+// saysMore also prefers the refusal of a reader's node, such as NOT_GRANTED, to that of a node that cannot decrypt.
+func saysMore(err, other error) bool {
+	if classify(err) != classify(other) {
+		return classify(err) > classify(other)
+	}
+	return hasCode(other, "NOT_A_READER", "NO_READER_KEY") && !dependsOnNode(err)
 }
 
 // isHopeless reports whether the URLs are probably wrong. Once a node has answered, the same failures are an outage.

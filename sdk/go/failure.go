@@ -18,6 +18,7 @@ const (
 	codeTransactionFailed  = -32000
 	codeTransactionRefused = -32001
 	codeNotFinalInTime     = -32002
+	codeNotFound           = -32003
 	codeOverloaded         = -32005
 	codeNoInstanceKey      = -32006
 	codePermissionDenied   = -32007
@@ -104,6 +105,9 @@ func (e *RPCError) concernsNode() bool {
 
 // mayHaveExecuted reports whether a write with this error may have taken effect, or still may (rpc.md, Retries).
 func mayHaveExecuted(err error) bool {
+	if is[*screeningError](err) {
+		return false
+	}
 	if e, ok := errors.AsType[*RPCError](err); ok {
 		sentNothing := e.Code == codeTransactionRefused ||
 			((e.Code == codeOverloaded || e.Data.Lagging) && e.Data.TxID == "")

@@ -26,6 +26,7 @@ type request struct {
 		Tx                Hash
 		DataHex, ValueHex hexBytes
 		FromIndex, Limit  int64
+		Disclose          *bool
 		IfIndex           *int64
 		Table, Producer   string
 		Previous          int64

@@ -68,5 +68,8 @@ func (c *Client) awaitEntry(ctx context.Context, log string, index int64) {
 	ctx, cancel := context.WithTimeout(ctx, wait+c.timeout/2)
 	defer cancel()
 	query := params{"log": log, "from": index, "limit": 1, "waitMillis": wait.Milliseconds()}
+	if isPrivate(log) {
+		query["disclose"] = false // it is true by default for a token that names the log
+	}
 	_ = c.nodes[c.reader.Load()].call(ctx, "log.read", query, &struct{}{})
 }

@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	"quorate.io/sdk/go/internal/pb/logv3pb"
 	"quorate.io/sdk/go/internal/pb/wirepb"
 )
 
@@ -24,6 +25,9 @@ type receipt struct {
 	result wirepb.TransactionResult
 	signed wirepb.Transaction
 	body   wirepb.TransactionBody
+
+	// The plain texts that checkOpenings has found, by run and value. That of an entry without an opening is nil.
+	texts [][]*logv3pb.Content
 }
 
 func parseReceipt(encoded []byte) (*receipt, error) {
@@ -124,6 +128,9 @@ func wellFormedRuns(runs []*wirepb.Run) bool {
 		if len(run.Values) == 0 || !all(run.Values, isValue) || len(run.Siblings) > 63 || !all(run.Siblings, isHash) {
 			return false
 		}
+		if len(run.Openings) > 0 && (len(run.Openings) != len(run.Values) || !all(run.Openings, isOpening)) {
+			return false
+		}
 		values += len(run.Values)
 	}
 	return values <= 8192
@@ -184,6 +191,8 @@ func wellFormedCertificate(c *wirepb.Certificate) bool {
 }
 
 func isValue(b []byte) bool { return len(b) <= mib }
+
+func isOpening(b []byte) bool { return len(b) == 0 || len(b) == openingBytes }
 
 func isHash(b []byte) bool { return len(b) == len(Hash{}) }
 

@@ -22,7 +22,7 @@ types=
 for type in wire.Receipt wire.Transaction wire.TransactionBody wire.TransactionResult \
   chain.Operation chain.Schema records.Periods kv.Settings kv.Call kv.Entry \
   log.Settings log.Log log.Entry log.Position log.v2.Settings log.v3.Settings log.v3.Call log.v3.Result \
-  quorum.Settings approvals.Settings; do
+  log.v3.Content quorum.Settings approvals.Settings; do
   types="$types --type quorate_sdk.$type"
 done
 

@@ -77,6 +77,8 @@ type node struct {
 	answered *atomic.Bool // whether any node has ever answered this client
 	member   atomic.Pointer[string]
 	needsHex atomic.Bool // whether it has refused base64
+	isOnly   bool        // whether the client has no other node
+	passes   passes
 }
 
 func newNode(given Node, config Config, chain Hash, answered *atomic.Bool) (*node, error) {
@@ -93,6 +95,7 @@ func newNode(given Node, config Config, chain Hash, answered *atomic.Bool) (*nod
 		return nil, err
 	}
 	n := &node{Node: given, http: newConnections(proxy, config.TLS), chain: chain, answered: answered}
+	n.isOnly = len(config.Nodes) == 1
 	if proxy != nil {
 		n.route = " through the proxy " + proxy.Host
 	}
@@ -130,6 +133,9 @@ func (n *node) call(ctx context.Context, method string, arguments params, result
 }
 
 func (n *node) request(ctx context.Context, method string, arguments params, form style) (json.RawMessage, error) {
+	if err := n.screen(ctx, method, arguments); err != nil {
+		return nil, err
+	}
 	token, err := n.token()
 	if err != nil {
 		return nil, err

@@ -87,7 +87,7 @@ func (a *appending) advance(entries []NewEntry, results []placement) {
 func (a *appending) giveUpProducer(err error) bool {
 	refusal, isRefusal := errors.AsType[*RPCError](err)
 	switch {
-	case !isRefusal || !a.producer.numbers() || a.producer.session != nil:
+	case !isRefusal || is[*screeningError](err) || !a.producer.numbers() || a.producer.session != nil:
 		return false
 	case refusal.Code == codeInvalidParams || hasCode(err, "OLD_LOG_MODULE", "PRODUCER_FENCED"):
 		// The node or the chain is too old, or another process has repeated an entry by its id.

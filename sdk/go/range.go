@@ -9,9 +9,10 @@ import (
 	"time"
 
 	"quorate.io/sdk/go/internal/pb/logpb"
+	"quorate.io/sdk/go/internal/pb/logv3pb"
 )
 
-// An Entry is a proven entry of a log.
+// An Entry is a proven entry of a log. In a private log, Data, Key and Headers are those of its plain text.
 type Entry struct {
 	Index    int64 // from 1
 	Data     []byte
@@ -25,6 +26,10 @@ type Entry struct {
 	Height   int64     // of the block that appended it
 	Time     time.Time // of that block
 	Position Position  // to resume after this entry
+
+	// Sealed marks a private entry that its receipt does not disclose, so that Data, Key and Headers are nil. In a read,
+	// it is the node's word that the entry is unreadable, because its writer has not encrypted it properly.
+	Sealed bool
 }
 
 // A Header is a named value beside an entry's data.
@@ -65,17 +70,21 @@ type Range struct {
 const temporaryPrefix = "auto:"
 
 var (
-	logPattern    = regexp.MustCompile(`^(@|[\w.-]{1,64}/)[\w.-]{1,64}$`)
+	logPattern    = regexp.MustCompile(`^((@|[\w.-]{1,64}/)[\w.-]{1,64}|[\w.-]{1,64}/\+[\w.-]{1,63})$`)
 	memberPattern = regexp.MustCompile(`^[\w.-]{1,64}$`)
 )
 
 // checkLogName refuses a short name, which a node would complete with a member of its choice.
 func checkLogName(log string) error {
 	if !logPattern.MatchString(log) {
-		return invalid("write the log as MEMBER/NAME or @NAME, where a name has 1 to 64 of A-Z a-z 0-9 . _ -")
+		return invalid("write the log as MEMBER/NAME or @NAME, where a name has 1 to 64 of A-Z a-z 0-9 . _ -, " +
+			"or a private one as MEMBER/+NAME, with at most 63 after the +")
 	}
 	return nil
 }
+
+// isPrivate also accepts a short name.
+func isPrivate(log string) bool { return strings.HasPrefix(log[strings.IndexByte(log, '/')+1:], "+") }
 
 func checkMember(member string) error {
 	if !memberPattern.MatchString(member) {
@@ -153,21 +162,22 @@ func (r *receipt) asSelection(chain Hash) (Range, bool) {
 	found := Range{Log: log, Oldest: row.Oldest, Newest: row.Newest, treeFirst: row.Tree.GetFirst()}
 	copy(found.previous[:], row.Hash)
 	found.Next = Position{chain, row.Newest, found.previous}
-	for _, run := range runs {
-		if !found.addRun(run.Values) {
+	for i, run := range runs {
+		if !found.addRun(run.Values, r.texts[i]) {
 			return Range{}, false
 		}
 	}
 	if len(claims) == 1 {
 		return found, true
 	}
-	ok := found.addRun(slices.Concat(r.GetEntries().Predecessors, [][]byte{claims[1].Value}))
+	ok := found.addRun(slices.Concat(r.GetEntries().Predecessors, [][]byte{claims[1].Value}), nil)
 	return found, ok && claims[1].Kind == "log/entries" &&
 		claims[1].Name == fmt.Sprintf("%s/%019d", log, found.Next.Index)
 }
 
-// addRun reports whether the values are consecutive entries, which come after those so far.
-func (r *Range) addRun(values [][]byte) bool {
+// addRun reports whether the values are consecutive entries, which come after those so far. There are no texts,
+// or one for each value.
+func (r *Range) addRun(values [][]byte, texts []*logv3pb.Content) bool {
 	r.Entries = slices.Grow(r.Entries, len(values))
 	for i, encoded := range values {
 		var e logpb.Entry
@@ -180,8 +190,15 @@ func (r *Range) addRun(values [][]byte) bool {
 			copy(r.previous[:], e.PreviousHash)
 		}
 		r.Next = Position{r.Next.Chain, e.Index, runningHash(encoded)}
+		content := &logv3pb.Content{Data: e.Data, EntryKey: e.EntryKey, Headers: e.Headers}
+		if len(texts) > 0 {
+			content = texts[i]
+		} else if isPrivate(r.Log) {
+			content = nil
+		}
 		r.Entries = append(r.Entries, Entry{
-			Index: e.Index, Data: e.Data, Key: e.EntryKey, Headers: headersOf(e.Headers),
+			Index: e.Index, Sealed: content == nil,
+			Data: content.GetData(), Key: content.GetEntryKey(), Headers: headersOf(content.GetHeaders()),
 			ID: idOf(e.Id, e.Producer, e.Sequence), Producer: e.Producer, Sequence: e.Sequence,
 			Member: e.Member, Writer: e.Key, Height: e.Height, Time: time.UnixMilli(e.Time), Position: r.Next,
 		})

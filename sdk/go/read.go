@@ -18,6 +18,10 @@ const beyondEnd = 1<<53 - 1
 //
 // After a position, it fails with a [*TrimmedError] if the next entry was deleted. If the position has a hash, it fails
 // with [ErrHistoryChanged] if the log has another history, and with [ErrBehind] if no node has reached the position.
+//
+// A private log, MEMBER/+NAME, is read in plain text, which the result's Receipt discloses to whoever gets it. An
+// unreadable entry is [Entry.Sealed]. A page ends before an entry that the node's member cannot decrypt. If that is the
+// first, the error is an [*RPCError] with the code NOT_GRANTED, NOT_A_READER or NO_READER_KEY.
 func (c *Client) Read(ctx context.Context, log string, start Start, limit int) (Range, error) {
 	if err := checkLogName(log); err != nil {
 		return Range{}, err
@@ -38,7 +42,7 @@ func (c *Client) Read(ctx context.Context, log string, start Start, limit int) (
 }
 
 func (c *Client) readAfter(ctx context.Context, n *node, log string, after Position, limit int) (Range, error) {
-	found, err := c.rangeAt(ctx, n, log, after.Index+1, limit, 0)
+	found, err := c.rangeAt(ctx, n, rangeQuery{log: log, first: after.Index + 1, limit: limit, needsText: true})
 	switch {
 	case err != nil:
 		return found, err
@@ -55,21 +59,22 @@ func (c *Client) readAfter(ctx context.Context, n *node, log string, after Posit
 }
 
 func (c *Client) readLast(ctx context.Context, n *node, log string, count int64, limit int) (Range, error) {
-	first := int64(1)
+	query := rangeQuery{log: log, first: 1, limit: limit, needsText: true}
 	if count < maxIndex {
-		end, err := c.rangeAt(ctx, n, log, beyondEnd, 1, 0)
+		end, err := c.rangeAt(ctx, n, rangeQuery{log: log, first: beyondEnd, limit: 1})
 		if err != nil || count == 0 {
 			return end, err
 		}
-		first = max(1, end.Newest-count+1)
+		query.first = max(1, end.Newest-count+1)
 	}
-	if first > 1 {
-		if found, err := c.rangeAt(ctx, n, log, first, limit, 0); !isTrimmed(err) {
+	if query.first > 1 {
+		if found, err := c.rangeAt(ctx, n, query); !isTrimmed(err) {
 			return found, err
 		}
 	}
 	// The node must choose the oldest entry, because any that this client names may expire before the request arrives.
-	return c.fetchRange(ctx, n, log, 0, limit, 0)
+	query.first = 0
+	return c.fetchRange(ctx, n, query)
 }
 
 // isTrimmed reports whether the error of rangeAt proves that an entry was deleted.
@@ -79,20 +84,27 @@ func isTrimmed(err error) bool {
 	return ok
 }
 
+// A rangeQuery asks for consecutive entries.
+type rangeQuery struct {
+	log       string
+	first     int64 // 0 for the oldest
+	limit     int
+	minHeight int64
+	needsText bool // whether the entries of a private log are to be disclosed
+}
+
 // rangeAt proves entries at one node. If the node says that the first was deleted, it has to prove that too.
-func (c *Client) rangeAt(
-	ctx context.Context, n *node, log string, first int64, limit int, minHeight int64,
-) (Range, error) {
-	found, err := c.fetchRange(ctx, n, log, first, limit, minHeight)
+func (c *Client) rangeAt(ctx context.Context, n *node, q rangeQuery) (Range, error) {
+	found, err := c.fetchRange(ctx, n, q)
 	if hasCode(err, "TRIMMED") {
-		return c.proveTrimmed(ctx, n, log, first, minHeight)
+		return c.proveTrimmed(ctx, n, q.log, q.first, q.minHeight)
 	}
 	return found, err
 }
 
 // proveTrimmed always fails: with a [*TrimmedError] and the log's end, if the node proves that the entry was deleted.
 func (c *Client) proveTrimmed(ctx context.Context, n *node, log string, index, minHeight int64) (Range, error) {
-	end, err := c.fetchRange(ctx, n, log, beyondEnd, 1, minHeight)
+	end, err := c.fetchRange(ctx, n, rangeQuery{log: log, first: beyondEnd, limit: 1, minHeight: minHeight})
 	if err != nil {
 		return end, err
 	} else if end.Oldest > index {
@@ -101,21 +113,22 @@ func (c *Client) proveTrimmed(ctx context.Context, n *node, log string, index, m
 	return end, refuse("claim", "the node says that entry %d was deleted, but proves that it was not", index)
 }
 
-// fetchRange proves the entries from first on or, if that is 0, from the oldest.
-func (c *Client) fetchRange(
-	ctx context.Context, n *node, log string, first int64, limit int, minHeight int64,
-) (Range, error) {
-	query := params{"log": log, "limit": limit}
-	if first != 0 {
-		query["fromIndex"] = first
+// fetchRange proves the entries that a query asks for.
+func (c *Client) fetchRange(ctx context.Context, n *node, q rangeQuery) (Range, error) {
+	query := params{"log": q.log, "limit": q.limit}
+	if q.first != 0 {
+		query["fromIndex"] = q.first
 	}
-	return proveRecent(ctx, c, n, query, minHeight, func(receipt []byte) (Range, error) {
-		found, err := c.verifier.rangeOf(receipt, log)
+	if q.needsText && isPrivate(q.log) {
+		query["disclose"] = true
+	}
+	return proveRecent(ctx, c, n, query, q.minHeight, func(receipt []byte) (Range, error) {
+		found, err := c.verifier.rangeOf(receipt, q.log)
 		if err == nil {
-			err = found.beginsAt(cmp.Or(first, found.Oldest))
+			err = found.beginsAt(cmp.Or(q.first, found.Oldest))
 		}
-		if err == nil && len(found.Entries) > limit {
-			err = refuse("claim", "it has more than the %d entries that were asked for", limit)
+		if err == nil && len(found.Entries) > q.limit {
+			err = refuse("claim", "it has more than the %d entries that were asked for", q.limit)
 		}
 		return found, err
 	})
@@ -124,6 +137,7 @@ func (c *Client) fetchRange(
 // Terms are what one node says about a log. Nothing proves them, but the chain enforces [AppendOptions.IfRevision].
 type Terms struct {
 	Members   []string      // those that may append
+	Readers   []string      // those that may read new entries; nil unless the log is private
 	Retention time.Duration // for how long nobody may delete a new entry; 0 if the log has no retention time
 	Expire    bool          // whether the chain deletes entries after that time
 	Revision  int64         // 0 unless the log is an own log that was shared
@@ -141,14 +155,14 @@ func (c *Client) Terms(ctx context.Context, log string) (Terms, error) {
 		}
 		var answer struct {
 			Log struct {
-				Members                                    []string
+				Members, Readers                           []string
 				Expire                                     bool
 				RetentionMillis, Revision, KeptUntilMillis int64
 			}
 		}
 		err := n.call(ctx, "log.get", params{"log": log}, &answer)
 		given := answer.Log
-		terms := Terms{Members: given.Members, Expire: given.Expire, Revision: given.Revision}
+		terms := Terms{Members: given.Members, Readers: given.Readers, Expire: given.Expire, Revision: given.Revision}
 		terms.Retention = time.Duration(given.RetentionMillis) * time.Millisecond
 		if given.KeptUntilMillis != 0 {
 			terms.KeptUntil = time.UnixMilli(given.KeptUntilMillis)

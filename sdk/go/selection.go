@@ -23,6 +23,9 @@ type Selection struct {
 // are none. It fails with a [*TrimmedError] if the entry at from was deleted.
 //
 // Each entry is proven, but a node can leave some out unnoticed. If that matters, use [Client.Read].
+//
+// In a private log, the result may have entries that are [Entry.Sealed], whose key is unknown. A client with several
+// nodes sends the key only to those of readers, like [Client.Append].
 func (c *Client) ReadByKey(ctx context.Context, log string, key []byte, from int64, limit int) (Selection, error) {
 	if err := checkSelection(log, key, from); err != nil {
 		return Selection{}, err
@@ -33,6 +36,9 @@ func (c *Client) ReadByKey(ctx context.Context, log string, key []byte, from int
 	query := params{"log": log, "entryKeyHex": hexBytes(key), "limit": limit}
 	if from != 0 {
 		query["fromIndex"] = from
+	}
+	if isPrivate(log) {
+		query["disclose"] = true
 	}
 	return failover(ctx, c, &c.reader, func(ctx context.Context, n *node) (Selection, error) {
 		found, err := proveRecent(ctx, c, n, query, 0, func(receipt []byte) (Selection, error) {
@@ -50,6 +56,7 @@ func (c *Client) ReadByKey(ctx context.Context, log string, key []byte, from int
 }
 
 // Selection verifies the receipt of entries of a log, all of which must have a key, and an index of at least from.
+// It also accepts entries that are [Entry.Sealed].
 func (v *Verifier) Selection(receipt []byte, log string, key []byte, from int64) (Selection, error) {
 	if err := checkSelection(log, key, from); err != nil {
 		return Selection{}, err
@@ -60,7 +67,7 @@ func (v *Verifier) Selection(receipt []byte, log string, key []byte, from int64)
 	}
 	found, ok := r.asSelection(v.genesis.chain)
 	if !ok || found.Log != log ||
-		!all(found.Entries, func(e Entry) bool { return e.Index >= from && bytes.Equal(e.Key, key) }) {
+		!all(found.Entries, func(e Entry) bool { return e.Index >= from && (e.Sealed || bytes.Equal(e.Key, key)) }) {
 		return Selection{}, refuse("claim", "it is not a selection of the log %s with this key and first index", log)
 	}
 	return Selection{proof, log, found.Entries, found.Oldest, found.Newest, max(from, found.Next.Index+1)}, nil

@@ -2,6 +2,7 @@ package quorate
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -169,6 +170,28 @@ type receiptVector struct {
 	Name, Genesis, Pin, Check, Block, Range, Selection string
 	ReceiptHex                                         hexBytes
 	Entries                                            []string
+	Texts                                              []*textVector
+}
+
+// A textVector is the plain text of a private entry.
+type textVector struct {
+	Data, Key string
+	Headers   []string
+}
+
+// hasTexts checks the entries of a private log, where nil stands for one that is sealed. Other logs have no texts.
+func hasTexts(t *testing.T, entries []Entry, want []*textVector) {
+	t.Helper()
+	for i, e := range entries {
+		equal(t, e.Sealed, want != nil && want[i] == nil)
+		got := textVector{fmt.Sprintf("%x", e.Data), fmt.Sprintf("%x", e.Key), []string{}}
+		for _, h := range e.Headers {
+			got.Headers = append(got.Headers, fmt.Sprintf("%s=%x", h.Name, h.Value))
+		}
+		if want != nil {
+			equal(t, got, *cmp.Or(want[i], &textVector{Headers: []string{}}))
+		}
+	}
 }
 
 func (c receiptVector) verifier() (*Verifier, error) {
@@ -186,7 +209,7 @@ func TestReceiptVectors(t *testing.T) {
 		"a ballot omitted", "a ballot twice", "the electors last", "a ballot changed",
 	}
 	run := 0
-	for _, c := range vectors[receiptVector](t, "receipts", 198) {
+	for _, c := range vectors[receiptVector](t, "receipts", 214) {
 		t.Run(c.Name, func(t *testing.T) {
 			verifier, err := c.verifier()
 			if slices.Contains(unsupportedChains, c.Genesis) {
@@ -217,10 +240,11 @@ func TestReceiptVectors(t *testing.T) {
 					entries = append(entries, fmt.Sprint(e.Index, ":", e.Position.Hash))
 				}
 				equal(t, entries, c.Entries)
+				hasTexts(t, found.Entries, c.Texts)
 			}
 		})
 	}
-	ranAtLeast(t, run, 181)
+	ranAtLeast(t, run, 197)
 }
 
 func vectorReceipt(t *testing.T, name string) (*Verifier, []byte, *receipt) {
@@ -310,12 +334,15 @@ func TestExportVectors(t *testing.T) {
 		From, To                                         int64
 		ExportHex                                        hexBytes
 		Entries                                          []string
-	}](t, "exports", 34) {
+		Texts                                            []*textVector
+	}](t, "exports", 35) {
 		t.Run(c.Name, func(t *testing.T) {
 			verifier, entries := must(NewVerifier(vectorGenesis(c.Genesis), Block{})), []string{}
+			var shown []Entry
 			file := iotest.OneByteReader(bytes.NewReader(c.ExportHex))
 			whole, err := verifier.ExportPart(file, c.Log, c.From, c.To, func(e Entry) error {
 				entries = append(entries, fmt.Sprint(e.Index, ":", e.Position.Hash))
+				shown = append(shown, e)
 				return nil
 			})
 			if c.Verdict == "refused" {
@@ -326,6 +353,7 @@ func TestExportVectors(t *testing.T) {
 			equal(t, whole.Block.String(), c.Block)
 			equal(t, fmt.Sprint(whole.Log, " ", whole.First, whole.Last), c.Range)
 			equal(t, entries, c.Entries)
+			hasTexts(t, shown, c.Texts)
 			failsCheck(t, errorOf(verifier.Export(bytes.NewReader(c.ExportHex), "@other", nil)), "claim")
 			matches(t, errorOf(verifier.Range(c.ExportHex, c.Log, 1, 0)), ErrUnsupported)
 		})

@@ -110,6 +110,10 @@ type Call struct {
 	//	*Call_Share
 	//	*Call_Batch
 	//	*Call_OpenProducer
+	//	*Call_SharePrivate
+	//	*Call_Grant
+	//	*Call_RequestKeys
+	//	*Call_PublishKey
 	Kind          isCall_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -215,6 +219,42 @@ func (x *Call) GetOpenProducer() *OpenProducer {
 	return nil
 }
 
+func (x *Call) GetSharePrivate() *SharePrivate {
+	if x != nil {
+		if x, ok := x.Kind.(*Call_SharePrivate); ok {
+			return x.SharePrivate
+		}
+	}
+	return nil
+}
+
+func (x *Call) GetGrant() *Grant {
+	if x != nil {
+		if x, ok := x.Kind.(*Call_Grant); ok {
+			return x.Grant
+		}
+	}
+	return nil
+}
+
+func (x *Call) GetRequestKeys() *RequestKeys {
+	if x != nil {
+		if x, ok := x.Kind.(*Call_RequestKeys); ok {
+			return x.RequestKeys
+		}
+	}
+	return nil
+}
+
+func (x *Call) GetPublishKey() *PublishKey {
+	if x != nil {
+		if x, ok := x.Kind.(*Call_PublishKey); ok {
+			return x.PublishKey
+		}
+	}
+	return nil
+}
+
 type isCall_Kind interface {
 	isCall_Kind()
 }
@@ -247,6 +287,22 @@ type Call_OpenProducer struct {
 	OpenProducer *OpenProducer `protobuf:"bytes,7,opt,name=open_producer,json=openProducer,proto3,oneof"`
 }
 
+type Call_SharePrivate struct {
+	SharePrivate *SharePrivate `protobuf:"bytes,8,opt,name=share_private,json=sharePrivate,proto3,oneof"`
+}
+
+type Call_Grant struct {
+	Grant *Grant `protobuf:"bytes,9,opt,name=grant,proto3,oneof"`
+}
+
+type Call_RequestKeys struct {
+	RequestKeys *RequestKeys `protobuf:"bytes,10,opt,name=request_keys,json=requestKeys,proto3,oneof"`
+}
+
+type Call_PublishKey struct {
+	PublishKey *PublishKey `protobuf:"bytes,11,opt,name=publish_key,json=publishKey,proto3,oneof"`
+}
+
 func (*Call_Append) isCall_Kind() {}
 
 func (*Call_Trim) isCall_Kind() {}
@@ -261,6 +317,14 @@ func (*Call_Batch) isCall_Kind() {}
 
 func (*Call_OpenProducer) isCall_Kind() {}
 
+func (*Call_SharePrivate) isCall_Kind() {}
+
+func (*Call_Grant) isCall_Kind() {}
+
+func (*Call_RequestKeys) isCall_Kind() {}
+
+func (*Call_PublishKey) isCall_Kind() {}
+
 type Append struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Log           string                 `protobuf:"bytes,1,opt,name=log,proto3" json:"log,omitempty"`
@@ -270,6 +334,7 @@ type Append struct {
 	IfRevision    *int64                 `protobuf:"varint,5,opt,name=if_revision,json=ifRevision,proto3,oneof" json:"if_revision,omitempty"`
 	EntryKey      []byte                 `protobuf:"bytes,6,opt,name=entry_key,json=entryKey,proto3" json:"entry_key,omitempty"`
 	Headers       []*logpb.Header        `protobuf:"bytes,7,rep,name=headers,proto3" json:"headers,omitempty"`
+	Generation    int64                  `protobuf:"varint,8,opt,name=generation,proto3" json:"generation,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -353,6 +418,13 @@ func (x *Append) GetHeaders() []*logpb.Header {
 	return nil
 }
 
+func (x *Append) GetGeneration() int64 {
+	if x != nil {
+		return x.Generation
+	}
+	return 0
+}
+
 type Batch struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Log           string                 `protobuf:"bytes,1,opt,name=log,proto3" json:"log,omitempty"`
@@ -360,6 +432,7 @@ type Batch struct {
 	IfIndex       *int64                 `protobuf:"varint,3,opt,name=if_index,json=ifIndex,proto3,oneof" json:"if_index,omitempty"`
 	IfRevision    *int64                 `protobuf:"varint,4,opt,name=if_revision,json=ifRevision,proto3,oneof" json:"if_revision,omitempty"`
 	Entries       []*NewEntry            `protobuf:"bytes,5,rep,name=entries,proto3" json:"entries,omitempty"`
+	Generation    int64                  `protobuf:"varint,6,opt,name=generation,proto3" json:"generation,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -427,6 +500,13 @@ func (x *Batch) GetEntries() []*NewEntry {
 		return x.Entries
 	}
 	return nil
+}
+
+func (x *Batch) GetGeneration() int64 {
+	if x != nil {
+		return x.Generation
+	}
+	return 0
 }
 
 type Numbering struct {
@@ -633,6 +713,334 @@ func (x *OpenProducer) GetSession() []byte {
 	return nil
 }
 
+type SharePrivate struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Terms         *logv2pb.Share         `protobuf:"bytes,1,opt,name=terms,proto3" json:"terms,omitempty"`
+	Generation    int64                  `protobuf:"varint,2,opt,name=generation,proto3" json:"generation,omitempty"`
+	Check         []byte                 `protobuf:"bytes,3,opt,name=check,proto3" json:"check,omitempty"`
+	Wraps         []*Wrap                `protobuf:"bytes,4,rep,name=wraps,proto3" json:"wraps,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SharePrivate) Reset() {
+	*x = SharePrivate{}
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SharePrivate) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SharePrivate) ProtoMessage() {}
+
+func (x *SharePrivate) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SharePrivate.ProtoReflect.Descriptor instead.
+func (*SharePrivate) Descriptor() ([]byte, []int) {
+	return file_quorate_sdk_log_v3_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *SharePrivate) GetTerms() *logv2pb.Share {
+	if x != nil {
+		return x.Terms
+	}
+	return nil
+}
+
+func (x *SharePrivate) GetGeneration() int64 {
+	if x != nil {
+		return x.Generation
+	}
+	return 0
+}
+
+func (x *SharePrivate) GetCheck() []byte {
+	if x != nil {
+		return x.Check
+	}
+	return nil
+}
+
+func (x *SharePrivate) GetWraps() []*Wrap {
+	if x != nil {
+		return x.Wraps
+	}
+	return nil
+}
+
+type Wrap struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Generation    int64                  `protobuf:"varint,1,opt,name=generation,proto3" json:"generation,omitempty"`
+	Reader        *Reader                `protobuf:"bytes,2,opt,name=reader,proto3" json:"reader,omitempty"`
+	Sealed        []byte                 `protobuf:"bytes,3,opt,name=sealed,proto3" json:"sealed,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Wrap) Reset() {
+	*x = Wrap{}
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Wrap) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Wrap) ProtoMessage() {}
+
+func (x *Wrap) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Wrap.ProtoReflect.Descriptor instead.
+func (*Wrap) Descriptor() ([]byte, []int) {
+	return file_quorate_sdk_log_v3_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *Wrap) GetGeneration() int64 {
+	if x != nil {
+		return x.Generation
+	}
+	return 0
+}
+
+func (x *Wrap) GetReader() *Reader {
+	if x != nil {
+		return x.Reader
+	}
+	return nil
+}
+
+func (x *Wrap) GetSealed() []byte {
+	if x != nil {
+		return x.Sealed
+	}
+	return nil
+}
+
+type Reader struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Member        string                 `protobuf:"bytes,1,opt,name=member,proto3" json:"member,omitempty"`
+	KeyHash       []byte                 `protobuf:"bytes,2,opt,name=key_hash,json=keyHash,proto3" json:"key_hash,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Reader) Reset() {
+	*x = Reader{}
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Reader) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Reader) ProtoMessage() {}
+
+func (x *Reader) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Reader.ProtoReflect.Descriptor instead.
+func (*Reader) Descriptor() ([]byte, []int) {
+	return file_quorate_sdk_log_v3_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *Reader) GetMember() string {
+	if x != nil {
+		return x.Member
+	}
+	return ""
+}
+
+func (x *Reader) GetKeyHash() []byte {
+	if x != nil {
+		return x.KeyHash
+	}
+	return nil
+}
+
+type Grant struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Log           string                 `protobuf:"bytes,1,opt,name=log,proto3" json:"log,omitempty"`
+	Wraps         []*Wrap                `protobuf:"bytes,2,rep,name=wraps,proto3" json:"wraps,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Grant) Reset() {
+	*x = Grant{}
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[10]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Grant) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Grant) ProtoMessage() {}
+
+func (x *Grant) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[10]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Grant.ProtoReflect.Descriptor instead.
+func (*Grant) Descriptor() ([]byte, []int) {
+	return file_quorate_sdk_log_v3_proto_rawDescGZIP(), []int{10}
+}
+
+func (x *Grant) GetLog() string {
+	if x != nil {
+		return x.Log
+	}
+	return ""
+}
+
+func (x *Grant) GetWraps() []*Wrap {
+	if x != nil {
+		return x.Wraps
+	}
+	return nil
+}
+
+type RequestKeys struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Members       []string               `protobuf:"bytes,1,rep,name=members,proto3" json:"members,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RequestKeys) Reset() {
+	*x = RequestKeys{}
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RequestKeys) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RequestKeys) ProtoMessage() {}
+
+func (x *RequestKeys) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RequestKeys.ProtoReflect.Descriptor instead.
+func (*RequestKeys) Descriptor() ([]byte, []int) {
+	return file_quorate_sdk_log_v3_proto_rawDescGZIP(), []int{11}
+}
+
+func (x *RequestKeys) GetMembers() []string {
+	if x != nil {
+		return x.Members
+	}
+	return nil
+}
+
+type PublishKey struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Key           []byte                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
+	Replace       bool                   `protobuf:"varint,2,opt,name=replace,proto3" json:"replace,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PublishKey) Reset() {
+	*x = PublishKey{}
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PublishKey) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PublishKey) ProtoMessage() {}
+
+func (x *PublishKey) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PublishKey.ProtoReflect.Descriptor instead.
+func (*PublishKey) Descriptor() ([]byte, []int) {
+	return file_quorate_sdk_log_v3_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *PublishKey) GetKey() []byte {
+	if x != nil {
+		return x.Key
+	}
+	return nil
+}
+
+func (x *PublishKey) GetReplace() bool {
+	if x != nil {
+		return x.Replace
+	}
+	return false
+}
+
 type Result struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Kind:
@@ -647,6 +1055,7 @@ type Result struct {
 	//	*Result_Placed
 	//	*Result_Overtaken
 	//	*Result_Opened
+	//	*Result_Stored
 	Kind          isResult_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -654,7 +1063,7 @@ type Result struct {
 
 func (x *Result) Reset() {
 	*x = Result{}
-	mi := &file_quorate_sdk_log_v3_proto_msgTypes[7]
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -666,7 +1075,7 @@ func (x *Result) String() string {
 func (*Result) ProtoMessage() {}
 
 func (x *Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_sdk_log_v3_proto_msgTypes[7]
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -679,7 +1088,7 @@ func (x *Result) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Result.ProtoReflect.Descriptor instead.
 func (*Result) Descriptor() ([]byte, []int) {
-	return file_quorate_sdk_log_v3_proto_rawDescGZIP(), []int{7}
+	return file_quorate_sdk_log_v3_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Result) GetKind() isResult_Kind {
@@ -779,6 +1188,15 @@ func (x *Result) GetOpened() int64 {
 	return 0
 }
 
+func (x *Result) GetStored() int64 {
+	if x != nil {
+		if x, ok := x.Kind.(*Result_Stored); ok {
+			return x.Stored
+		}
+	}
+	return 0
+}
+
 type isResult_Kind interface {
 	isResult_Kind()
 }
@@ -823,6 +1241,10 @@ type Result_Opened struct {
 	Opened int64 `protobuf:"varint,10,opt,name=opened,proto3,oneof"`
 }
 
+type Result_Stored struct {
+	Stored int64 `protobuf:"varint,11,opt,name=stored,proto3,oneof"`
+}
+
 func (*Result_Appended) isResult_Kind() {}
 
 func (*Result_Repeated) isResult_Kind() {}
@@ -843,6 +1265,8 @@ func (*Result_Overtaken) isResult_Kind() {}
 
 func (*Result_Opened) isResult_Kind() {}
 
+func (*Result_Stored) isResult_Kind() {}
+
 type Placed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Count         int32                  `protobuf:"varint,1,opt,name=count,proto3" json:"count,omitempty"`
@@ -855,7 +1279,7 @@ type Placed struct {
 
 func (x *Placed) Reset() {
 	*x = Placed{}
-	mi := &file_quorate_sdk_log_v3_proto_msgTypes[8]
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -867,7 +1291,7 @@ func (x *Placed) String() string {
 func (*Placed) ProtoMessage() {}
 
 func (x *Placed) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_sdk_log_v3_proto_msgTypes[8]
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -880,7 +1304,7 @@ func (x *Placed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Placed.ProtoReflect.Descriptor instead.
 func (*Placed) Descriptor() ([]byte, []int) {
-	return file_quorate_sdk_log_v3_proto_rawDescGZIP(), []int{8}
+	return file_quorate_sdk_log_v3_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Placed) GetCount() int32 {
@@ -921,7 +1345,7 @@ type Repeated struct {
 
 func (x *Repeated) Reset() {
 	*x = Repeated{}
-	mi := &file_quorate_sdk_log_v3_proto_msgTypes[9]
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -933,7 +1357,7 @@ func (x *Repeated) String() string {
 func (*Repeated) ProtoMessage() {}
 
 func (x *Repeated) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_sdk_log_v3_proto_msgTypes[9]
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -946,7 +1370,7 @@ func (x *Repeated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Repeated.ProtoReflect.Descriptor instead.
 func (*Repeated) Descriptor() ([]byte, []int) {
-	return file_quorate_sdk_log_v3_proto_rawDescGZIP(), []int{9}
+	return file_quorate_sdk_log_v3_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Repeated) GetPosition() int32 {
@@ -963,6 +1387,66 @@ func (x *Repeated) GetIndex() int64 {
 	return 0
 }
 
+type Content struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Data          []byte                 `protobuf:"bytes,1,opt,name=data,proto3" json:"data,omitempty"`
+	EntryKey      []byte                 `protobuf:"bytes,2,opt,name=entry_key,json=entryKey,proto3" json:"entry_key,omitempty"`
+	Headers       []*logpb.Header        `protobuf:"bytes,3,rep,name=headers,proto3" json:"headers,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Content) Reset() {
+	*x = Content{}
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[16]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Content) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Content) ProtoMessage() {}
+
+func (x *Content) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_sdk_log_v3_proto_msgTypes[16]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Content.ProtoReflect.Descriptor instead.
+func (*Content) Descriptor() ([]byte, []int) {
+	return file_quorate_sdk_log_v3_proto_rawDescGZIP(), []int{16}
+}
+
+func (x *Content) GetData() []byte {
+	if x != nil {
+		return x.Data
+	}
+	return nil
+}
+
+func (x *Content) GetEntryKey() []byte {
+	if x != nil {
+		return x.EntryKey
+	}
+	return nil
+}
+
+func (x *Content) GetHeaders() []*logpb.Header {
+	if x != nil {
+		return x.Headers
+	}
+	return nil
+}
+
 var File_quorate_sdk_log_v3_proto protoreflect.FileDescriptor
 
 const file_quorate_sdk_log_v3_proto_rawDesc = "" +
@@ -977,7 +1461,7 @@ const file_quorate_sdk_log_v3_proto_rawDesc = "" +
 	"\n" +
 	"_max_bytesB\v\n" +
 	"\t_max_logsB\x10\n" +
-	"\x0e_max_producers\"\x91\x03\n" +
+	"\x0e_max_producers\"\x96\x05\n" +
 	"\x04Call\x124\n" +
 	"\x06append\x18\x01 \x01(\v2\x1a.quorate_sdk.log.v3.AppendH\x00R\x06append\x12+\n" +
 	"\x04trim\x18\x02 \x01(\v2\x15.quorate_sdk.log.TrimH\x00R\x04trim\x121\n" +
@@ -985,8 +1469,14 @@ const file_quorate_sdk_log_v3_proto_rawDesc = "" +
 	"\fattest_again\x18\x04 \x01(\v2\x17.quorate_sdk.log.AttestH\x00R\vattestAgain\x121\n" +
 	"\x05share\x18\x05 \x01(\v2\x19.quorate_sdk.log.v2.ShareH\x00R\x05share\x121\n" +
 	"\x05batch\x18\x06 \x01(\v2\x19.quorate_sdk.log.v3.BatchH\x00R\x05batch\x12G\n" +
-	"\ropen_producer\x18\a \x01(\v2 .quorate_sdk.log.v3.OpenProducerH\x00R\fopenProducerB\x06\n" +
-	"\x04kind\"\xf1\x01\n" +
+	"\ropen_producer\x18\a \x01(\v2 .quorate_sdk.log.v3.OpenProducerH\x00R\fopenProducer\x12G\n" +
+	"\rshare_private\x18\b \x01(\v2 .quorate_sdk.log.v3.SharePrivateH\x00R\fsharePrivate\x121\n" +
+	"\x05grant\x18\t \x01(\v2\x19.quorate_sdk.log.v3.GrantH\x00R\x05grant\x12D\n" +
+	"\frequest_keys\x18\n" +
+	" \x01(\v2\x1f.quorate_sdk.log.v3.RequestKeysH\x00R\vrequestKeys\x12A\n" +
+	"\vpublish_key\x18\v \x01(\v2\x1e.quorate_sdk.log.v3.PublishKeyH\x00R\n" +
+	"publishKeyB\x06\n" +
+	"\x04kind\"\x91\x02\n" +
 	"\x06Append\x12\x10\n" +
 	"\x03log\x18\x01 \x01(\tR\x03log\x12\x12\n" +
 	"\x04data\x18\x02 \x01(\fR\x04data\x12\x0e\n" +
@@ -995,16 +1485,22 @@ const file_quorate_sdk_log_v3_proto_rawDesc = "" +
 	"\vif_revision\x18\x05 \x01(\x03H\x01R\n" +
 	"ifRevision\x88\x01\x01\x12\x1b\n" +
 	"\tentry_key\x18\x06 \x01(\fR\bentryKey\x121\n" +
-	"\aheaders\x18\a \x03(\v2\x17.quorate_sdk.log.HeaderR\aheadersB\v\n" +
+	"\aheaders\x18\a \x03(\v2\x17.quorate_sdk.log.HeaderR\aheaders\x12\x1e\n" +
+	"\n" +
+	"generation\x18\b \x01(\x03R\n" +
+	"generationB\v\n" +
 	"\t_if_indexB\x0e\n" +
-	"\f_if_revision\"\xf1\x01\n" +
+	"\f_if_revision\"\x91\x02\n" +
 	"\x05Batch\x12\x10\n" +
 	"\x03log\x18\x01 \x01(\tR\x03log\x12;\n" +
 	"\tnumbering\x18\x02 \x01(\v2\x1d.quorate_sdk.log.v3.NumberingR\tnumbering\x12\x1e\n" +
 	"\bif_index\x18\x03 \x01(\x03H\x00R\aifIndex\x88\x01\x01\x12$\n" +
 	"\vif_revision\x18\x04 \x01(\x03H\x01R\n" +
 	"ifRevision\x88\x01\x01\x126\n" +
-	"\aentries\x18\x05 \x03(\v2\x1c.quorate_sdk.log.v3.NewEntryR\aentriesB\v\n" +
+	"\aentries\x18\x05 \x03(\v2\x1c.quorate_sdk.log.v3.NewEntryR\aentries\x12\x1e\n" +
+	"\n" +
+	"generation\x18\x06 \x01(\x03R\n" +
+	"generationB\v\n" +
 	"\t_if_indexB\x0e\n" +
 	"\f_if_revision\"q\n" +
 	"\tNumbering\x12\x1a\n" +
@@ -1021,7 +1517,32 @@ const file_quorate_sdk_log_v3_proto_rawDesc = "" +
 	"\fOpenProducer\x12\x10\n" +
 	"\x03log\x18\x01 \x01(\tR\x03log\x12\x1a\n" +
 	"\bproducer\x18\x02 \x01(\tR\bproducer\x12\x18\n" +
-	"\asession\x18\x03 \x01(\fR\asession\"\x80\x03\n" +
+	"\asession\x18\x03 \x01(\fR\asession\"\xa5\x01\n" +
+	"\fSharePrivate\x12/\n" +
+	"\x05terms\x18\x01 \x01(\v2\x19.quorate_sdk.log.v2.ShareR\x05terms\x12\x1e\n" +
+	"\n" +
+	"generation\x18\x02 \x01(\x03R\n" +
+	"generation\x12\x14\n" +
+	"\x05check\x18\x03 \x01(\fR\x05check\x12.\n" +
+	"\x05wraps\x18\x04 \x03(\v2\x18.quorate_sdk.log.v3.WrapR\x05wraps\"r\n" +
+	"\x04Wrap\x12\x1e\n" +
+	"\n" +
+	"generation\x18\x01 \x01(\x03R\n" +
+	"generation\x122\n" +
+	"\x06reader\x18\x02 \x01(\v2\x1a.quorate_sdk.log.v3.ReaderR\x06reader\x12\x16\n" +
+	"\x06sealed\x18\x03 \x01(\fR\x06sealed\";\n" +
+	"\x06Reader\x12\x16\n" +
+	"\x06member\x18\x01 \x01(\tR\x06member\x12\x19\n" +
+	"\bkey_hash\x18\x02 \x01(\fR\akeyHash\"I\n" +
+	"\x05Grant\x12\x10\n" +
+	"\x03log\x18\x01 \x01(\tR\x03log\x12.\n" +
+	"\x05wraps\x18\x02 \x03(\v2\x18.quorate_sdk.log.v3.WrapR\x05wraps\"'\n" +
+	"\vRequestKeys\x12\x18\n" +
+	"\amembers\x18\x01 \x03(\tR\amembers\"8\n" +
+	"\n" +
+	"PublishKey\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\fR\x03key\x12\x18\n" +
+	"\areplace\x18\x02 \x01(\bR\areplace\"\x9a\x03\n" +
 	"\x06Result\x12\x1c\n" +
 	"\bappended\x18\x01 \x01(\x03H\x00R\bappended\x12\x1c\n" +
 	"\brepeated\x18\x02 \x01(\x03H\x00R\brepeated\x12\x1c\n" +
@@ -1033,7 +1554,8 @@ const file_quorate_sdk_log_v3_proto_rawDesc = "" +
 	"\x06placed\x18\b \x01(\v2\x1a.quorate_sdk.log.v3.PlacedH\x00R\x06placed\x12\x1e\n" +
 	"\tovertaken\x18\t \x01(\x03H\x00R\tovertaken\x12\x18\n" +
 	"\x06opened\x18\n" +
-	" \x01(\x03H\x00R\x06openedB\x06\n" +
+	" \x01(\x03H\x00R\x06opened\x12\x18\n" +
+	"\x06stored\x18\v \x01(\x03H\x00R\x06storedB\x06\n" +
 	"\x04kind\"\x8a\x01\n" +
 	"\x06Placed\x12\x14\n" +
 	"\x05count\x18\x01 \x01(\x05R\x05count\x12\x14\n" +
@@ -1042,7 +1564,11 @@ const file_quorate_sdk_log_v3_proto_rawDesc = "" +
 	"\bconflict\x18\x04 \x01(\x03R\bconflict\"<\n" +
 	"\bRepeated\x12\x1a\n" +
 	"\bposition\x18\x01 \x01(\x05R\bposition\x12\x14\n" +
-	"\x05index\x18\x02 \x01(\x03R\x05indexB'Z%quorate.io/sdk/go/internal/pb/logv3pbb\x06proto3"
+	"\x05index\x18\x02 \x01(\x03R\x05index\"m\n" +
+	"\aContent\x12\x12\n" +
+	"\x04data\x18\x01 \x01(\fR\x04data\x12\x1b\n" +
+	"\tentry_key\x18\x02 \x01(\fR\bentryKey\x121\n" +
+	"\aheaders\x18\x03 \x03(\v2\x17.quorate_sdk.log.HeaderR\aheadersB'Z%quorate.io/sdk/go/internal/pb/logv3pbb\x06proto3"
 
 var (
 	file_quorate_sdk_log_v3_proto_rawDescOnce sync.Once
@@ -1056,7 +1582,7 @@ func file_quorate_sdk_log_v3_proto_rawDescGZIP() []byte {
 	return file_quorate_sdk_log_v3_proto_rawDescData
 }
 
-var file_quorate_sdk_log_v3_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
+var file_quorate_sdk_log_v3_proto_msgTypes = make([]protoimpl.MessageInfo, 17)
 var file_quorate_sdk_log_v3_proto_goTypes = []any{
 	(*Settings)(nil),         // 0: quorate_sdk.log.v3.Settings
 	(*Call)(nil),             // 1: quorate_sdk.log.v3.Call
@@ -1065,39 +1591,55 @@ var file_quorate_sdk_log_v3_proto_goTypes = []any{
 	(*Numbering)(nil),        // 4: quorate_sdk.log.v3.Numbering
 	(*NewEntry)(nil),         // 5: quorate_sdk.log.v3.NewEntry
 	(*OpenProducer)(nil),     // 6: quorate_sdk.log.v3.OpenProducer
-	(*Result)(nil),           // 7: quorate_sdk.log.v3.Result
-	(*Placed)(nil),           // 8: quorate_sdk.log.v3.Placed
-	(*Repeated)(nil),         // 9: quorate_sdk.log.v3.Repeated
-	(*logpb.SharedLog)(nil),  // 10: quorate_sdk.log.SharedLog
-	(*logpb.Trim)(nil),       // 11: quorate_sdk.log.Trim
-	(*logpb.Attest)(nil),     // 12: quorate_sdk.log.Attest
-	(*logv2pb.Share)(nil),    // 13: quorate_sdk.log.v2.Share
-	(*logpb.Header)(nil),     // 14: quorate_sdk.log.Header
-	(*logpb.Trimmed)(nil),    // 15: quorate_sdk.log.Trimmed
-	(logpb.AttestOutcome)(0), // 16: quorate_sdk.log.AttestOutcome
+	(*SharePrivate)(nil),     // 7: quorate_sdk.log.v3.SharePrivate
+	(*Wrap)(nil),             // 8: quorate_sdk.log.v3.Wrap
+	(*Reader)(nil),           // 9: quorate_sdk.log.v3.Reader
+	(*Grant)(nil),            // 10: quorate_sdk.log.v3.Grant
+	(*RequestKeys)(nil),      // 11: quorate_sdk.log.v3.RequestKeys
+	(*PublishKey)(nil),       // 12: quorate_sdk.log.v3.PublishKey
+	(*Result)(nil),           // 13: quorate_sdk.log.v3.Result
+	(*Placed)(nil),           // 14: quorate_sdk.log.v3.Placed
+	(*Repeated)(nil),         // 15: quorate_sdk.log.v3.Repeated
+	(*Content)(nil),          // 16: quorate_sdk.log.v3.Content
+	(*logpb.SharedLog)(nil),  // 17: quorate_sdk.log.SharedLog
+	(*logpb.Trim)(nil),       // 18: quorate_sdk.log.Trim
+	(*logpb.Attest)(nil),     // 19: quorate_sdk.log.Attest
+	(*logv2pb.Share)(nil),    // 20: quorate_sdk.log.v2.Share
+	(*logpb.Header)(nil),     // 21: quorate_sdk.log.Header
+	(*logpb.Trimmed)(nil),    // 22: quorate_sdk.log.Trimmed
+	(logpb.AttestOutcome)(0), // 23: quorate_sdk.log.AttestOutcome
 }
 var file_quorate_sdk_log_v3_proto_depIdxs = []int32{
-	10, // 0: quorate_sdk.log.v3.Settings.shared:type_name -> quorate_sdk.log.SharedLog
+	17, // 0: quorate_sdk.log.v3.Settings.shared:type_name -> quorate_sdk.log.SharedLog
 	2,  // 1: quorate_sdk.log.v3.Call.append:type_name -> quorate_sdk.log.v3.Append
-	11, // 2: quorate_sdk.log.v3.Call.trim:type_name -> quorate_sdk.log.Trim
-	12, // 3: quorate_sdk.log.v3.Call.attest:type_name -> quorate_sdk.log.Attest
-	12, // 4: quorate_sdk.log.v3.Call.attest_again:type_name -> quorate_sdk.log.Attest
-	13, // 5: quorate_sdk.log.v3.Call.share:type_name -> quorate_sdk.log.v2.Share
+	18, // 2: quorate_sdk.log.v3.Call.trim:type_name -> quorate_sdk.log.Trim
+	19, // 3: quorate_sdk.log.v3.Call.attest:type_name -> quorate_sdk.log.Attest
+	19, // 4: quorate_sdk.log.v3.Call.attest_again:type_name -> quorate_sdk.log.Attest
+	20, // 5: quorate_sdk.log.v3.Call.share:type_name -> quorate_sdk.log.v2.Share
 	3,  // 6: quorate_sdk.log.v3.Call.batch:type_name -> quorate_sdk.log.v3.Batch
 	6,  // 7: quorate_sdk.log.v3.Call.open_producer:type_name -> quorate_sdk.log.v3.OpenProducer
-	14, // 8: quorate_sdk.log.v3.Append.headers:type_name -> quorate_sdk.log.Header
-	4,  // 9: quorate_sdk.log.v3.Batch.numbering:type_name -> quorate_sdk.log.v3.Numbering
-	5,  // 10: quorate_sdk.log.v3.Batch.entries:type_name -> quorate_sdk.log.v3.NewEntry
-	14, // 11: quorate_sdk.log.v3.NewEntry.headers:type_name -> quorate_sdk.log.Header
-	15, // 12: quorate_sdk.log.v3.Result.trimmed:type_name -> quorate_sdk.log.Trimmed
-	16, // 13: quorate_sdk.log.v3.Result.attested:type_name -> quorate_sdk.log.AttestOutcome
-	8,  // 14: quorate_sdk.log.v3.Result.placed:type_name -> quorate_sdk.log.v3.Placed
-	9,  // 15: quorate_sdk.log.v3.Placed.repeated:type_name -> quorate_sdk.log.v3.Repeated
-	16, // [16:16] is the sub-list for method output_type
-	16, // [16:16] is the sub-list for method input_type
-	16, // [16:16] is the sub-list for extension type_name
-	16, // [16:16] is the sub-list for extension extendee
-	0,  // [0:16] is the sub-list for field type_name
+	7,  // 8: quorate_sdk.log.v3.Call.share_private:type_name -> quorate_sdk.log.v3.SharePrivate
+	10, // 9: quorate_sdk.log.v3.Call.grant:type_name -> quorate_sdk.log.v3.Grant
+	11, // 10: quorate_sdk.log.v3.Call.request_keys:type_name -> quorate_sdk.log.v3.RequestKeys
+	12, // 11: quorate_sdk.log.v3.Call.publish_key:type_name -> quorate_sdk.log.v3.PublishKey
+	21, // 12: quorate_sdk.log.v3.Append.headers:type_name -> quorate_sdk.log.Header
+	4,  // 13: quorate_sdk.log.v3.Batch.numbering:type_name -> quorate_sdk.log.v3.Numbering
+	5,  // 14: quorate_sdk.log.v3.Batch.entries:type_name -> quorate_sdk.log.v3.NewEntry
+	21, // 15: quorate_sdk.log.v3.NewEntry.headers:type_name -> quorate_sdk.log.Header
+	20, // 16: quorate_sdk.log.v3.SharePrivate.terms:type_name -> quorate_sdk.log.v2.Share
+	8,  // 17: quorate_sdk.log.v3.SharePrivate.wraps:type_name -> quorate_sdk.log.v3.Wrap
+	9,  // 18: quorate_sdk.log.v3.Wrap.reader:type_name -> quorate_sdk.log.v3.Reader
+	8,  // 19: quorate_sdk.log.v3.Grant.wraps:type_name -> quorate_sdk.log.v3.Wrap
+	22, // 20: quorate_sdk.log.v3.Result.trimmed:type_name -> quorate_sdk.log.Trimmed
+	23, // 21: quorate_sdk.log.v3.Result.attested:type_name -> quorate_sdk.log.AttestOutcome
+	14, // 22: quorate_sdk.log.v3.Result.placed:type_name -> quorate_sdk.log.v3.Placed
+	15, // 23: quorate_sdk.log.v3.Placed.repeated:type_name -> quorate_sdk.log.v3.Repeated
+	21, // 24: quorate_sdk.log.v3.Content.headers:type_name -> quorate_sdk.log.Header
+	25, // [25:25] is the sub-list for method output_type
+	25, // [25:25] is the sub-list for method input_type
+	25, // [25:25] is the sub-list for extension type_name
+	25, // [25:25] is the sub-list for extension extendee
+	0,  // [0:25] is the sub-list for field type_name
 }
 
 func init() { file_quorate_sdk_log_v3_proto_init() }
@@ -1114,10 +1656,14 @@ func file_quorate_sdk_log_v3_proto_init() {
 		(*Call_Share)(nil),
 		(*Call_Batch)(nil),
 		(*Call_OpenProducer)(nil),
+		(*Call_SharePrivate)(nil),
+		(*Call_Grant)(nil),
+		(*Call_RequestKeys)(nil),
+		(*Call_PublishKey)(nil),
 	}
 	file_quorate_sdk_log_v3_proto_msgTypes[2].OneofWrappers = []any{}
 	file_quorate_sdk_log_v3_proto_msgTypes[3].OneofWrappers = []any{}
-	file_quorate_sdk_log_v3_proto_msgTypes[7].OneofWrappers = []any{
+	file_quorate_sdk_log_v3_proto_msgTypes[13].OneofWrappers = []any{
 		(*Result_Appended)(nil),
 		(*Result_Repeated)(nil),
 		(*Result_Conflict)(nil),
@@ -1128,6 +1674,7 @@ func file_quorate_sdk_log_v3_proto_init() {
 		(*Result_Placed)(nil),
 		(*Result_Overtaken)(nil),
 		(*Result_Opened)(nil),
+		(*Result_Stored)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -1135,7 +1682,7 @@ func file_quorate_sdk_log_v3_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_sdk_log_v3_proto_rawDesc), len(file_quorate_sdk_log_v3_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   10,
+			NumMessages:   17,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

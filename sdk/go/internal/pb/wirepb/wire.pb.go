@@ -763,6 +763,7 @@ type Run struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Values        [][]byte               `protobuf:"bytes,1,rep,name=values,proto3" json:"values,omitempty"`
 	Siblings      [][]byte               `protobuf:"bytes,2,rep,name=siblings,proto3" json:"siblings,omitempty"`
+	Openings      [][]byte               `protobuf:"bytes,3,rep,name=openings,proto3" json:"openings,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -807,6 +808,13 @@ func (x *Run) GetValues() [][]byte {
 func (x *Run) GetSiblings() [][]byte {
 	if x != nil {
 		return x.Siblings
+	}
+	return nil
+}
+
+func (x *Run) GetOpenings() [][]byte {
+	if x != nil {
+		return x.Openings
 	}
 	return nil
 }
@@ -1116,10 +1124,11 @@ const file_quorate_sdk_wire_proto_rawDesc = "" +
 	"\fEntriesClaim\x126\n" +
 	"\aentries\x18\x01 \x03(\v2\x1c.quorate_sdk.wire.EntryClaimR\aentries\x12\"\n" +
 	"\fpredecessors\x18\x02 \x03(\fR\fpredecessors\x12)\n" +
-	"\x04runs\x18\x03 \x03(\v2\x15.quorate_sdk.wire.RunR\x04runs\"9\n" +
+	"\x04runs\x18\x03 \x03(\v2\x15.quorate_sdk.wire.RunR\x04runs\"U\n" +
 	"\x03Run\x12\x16\n" +
 	"\x06values\x18\x01 \x03(\fR\x06values\x12\x1a\n" +
-	"\bsiblings\x18\x02 \x03(\fR\bsiblings\"@\n" +
+	"\bsiblings\x18\x02 \x03(\fR\bsiblings\x12\x1a\n" +
+	"\bopenings\x18\x03 \x03(\fR\bopenings\"@\n" +
 	"\x04Leaf\x12\x19\n" +
 	"\bkey_hash\x18\x01 \x01(\fR\akeyHash\x12\x1d\n" +
 	"\n" +

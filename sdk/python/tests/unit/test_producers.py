@@ -5,6 +5,7 @@ import os
 import re
 import threading
 from concurrent.futures import ThreadPoolExecutor
+from itertools import count
 
 import pytest
 
@@ -109,14 +110,16 @@ LARGE = [number.to_bytes(24_000) for number in range(260)]
 
 
 def test_four_requests_are_under_way_and_no_more(serve: Serve, connect: Clients) -> None:
-    chain, waiting, most = ProducerChain(), set(), []
+    chain, waiting, most, turns = ProducerChain(), set(), [], count(1)
 
     def counting(params: Json) -> Json:
         with chain.turn:
             waiting.add(params["previous"])
             most.append(len(waiting))
             chain.turn.notify_all()
-            if len(most) == 7:
+            # Requests may overtake each other, and holding the sixth would keep the client from sending more.
+            chain.turn.wait_for(lambda: len(chain.entries) >= params["previous"], 30)
+            if next(turns) == 7:
                 chain.turn.wait_for(lambda: len(waiting) == 4, 30)
             answer = chain.numbered("alice", params)
             waiting.remove(params["previous"])

@@ -58,8 +58,10 @@ export function rangeReport({ log, oldest, newest, entries }: LogRange): { lines
   return { lines: entries.map(entryRow), json: { log, oldest, newest, entries: entries.map(entryJson) } };
 }
 
-export function entryRow({ index, timeMillis, member, data }: LogEntry): string {
-  return `${String(index).padStart(6)}  ${formatTime(timeMillis).padEnd(24)}  ${member.padEnd(12)} ${escaped(data)}`;
+export function entryRow(entry: LogEntry): string {
+  const { index, timeMillis, member, sealed } = entry;
+  const data = sealed ? `0x... (encrypted, ${sealed.data.length} bytes)` : escaped(entry.data);
+  return `${String(index).padStart(6)}  ${formatTime(timeMillis).padEnd(24)}  ${member.padEnd(12)} ${data}`;
 }
 
 /** Printable text as it is, other text as a JSON string, and anything else in hexadecimal after `0x`. */
@@ -70,7 +72,8 @@ function escaped(data: Uint8Array): string {
 }
 
 export function entryJson(entry: LogEntry): JsonObject {
-  const { index, data, id, member, key, height, timeMillis, hash, entryKey, headers, producer, sequence } = entry;
+  const { index, id, member, key, height, timeMillis, hash, headers, producer, sequence, sealed } = entry;
+  const { data, entryKey } = sealed ?? entry;
   return {
     index,
     data: textOf(data),
@@ -86,6 +89,7 @@ export function entryJson(entry: LogEntry): JsonObject {
     headers: headers?.map(({ name, value }) => ({ name, value: textOf(value), valueHex: toHex(value) })),
     producer,
     sequence,
+    sealed: sealed && true,
   };
 }
 

@@ -45,21 +45,22 @@ const { metafile } = await build({
   metafile: true,
 });
 
-/** These two files use parts of Node.js, and have a twin for browsers. */
+/** These files use parts of Node.js, and have a twin for browsers. */
 const browserTwins = {
   name: "browser-twins",
   setup(bundler) {
-    bundler.onResolve({ filter: /^\.\/(connection|sha256)\.js$/ }, ({ path, resolveDir }) => ({
+    bundler.onResolve({ filter: /^\.\.?\/(aes|connection|sha256)\.js$/ }, ({ path, resolveDir }) => ({
       path: resolve(resolveDir, path.replace(/\.js$/, "-browser.ts")),
     }));
   },
 };
 
-await build({
+const forBrowsers = await build({
   ...common,
   entryPoints: ["src/index.ts", "src/gen/**/*.ts"],
   outdir: "dist/browser",
   plugins: [browserTwins],
+  metafile: true,
 });
 
 // To keep the order of side effects, esbuild also imports chunks of which a file uses nothing. The package has no side
@@ -86,7 +87,8 @@ cpSync("dist/esm", "dist/cjs", {
 });
 writeFileSync("dist/cjs/package.json", `${JSON.stringify({ type: "commonjs", sideEffects: false })}\n`);
 
-const libraries = Object.keys(metafile.inputs).flatMap((path) => /.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []);
+const inputs = Object.keys({ ...metafile.inputs, ...forBrowsers.metafile.inputs });
+const libraries = inputs.flatMap((path) => /.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []);
 const notices = [...new Set(libraries)].sort().map((directory) => {
   const { name, version } = JSON.parse(readFileSync(`${directory}/package.json`, "utf8"));
   const license = readdirSync(directory).find((file) => file.startsWith("LICENSE"));

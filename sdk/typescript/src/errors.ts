@@ -39,6 +39,7 @@ export type ReceiptCheck =
   | "proof"
   | "parts"
   | "links"
+  | "opening"
   | "content"
   | "seal"
   | "claim"

@@ -4,11 +4,13 @@ import { requireBigInt, requireBytes, requireIterable, requireObject } from "./a
 import { fromHex, hash, join, toHex } from "./bytes.js";
 import { UnsupportedSchemeError, wellFormed } from "./errors.js";
 import { OperationSchema } from "./gen/quorate/chain_pb.js";
+import { CallSchema as LogCall } from "./gen/quorate/log_v3_pb.js";
 import { TransactionBodySchema, TransactionSchema } from "./gen/quorate/transaction_pb.js";
 import { requireGenesis, type Genesis } from "./genesis.js";
 import { publicKeyOf, requireSigner, signWith, type Signer } from "./keys.js";
 import type { Operation } from "./operations.js";
-import { encode, requireFieldTypes } from "./protobuf.js";
+import { encode, requireFieldTypes, tryDecode } from "./protobuf.js";
+import { isPrivateLog } from "./receipt/range.js";
 
 /** A transaction that executes at most once, however often and wherever it is submitted. */
 export interface SignedTransaction {
@@ -28,6 +30,15 @@ export interface TransactionContent {
   salt?: Uint8Array;
 }
 
+/** The chain would refuse such an append, but every member could read its text by then. */
+function requireNoPrivateAppend({ module, call }: Operation): void {
+  const kind = module === "log" ? tryDecode(LogCall, call)?.kind : undefined;
+  wellFormed(
+    (kind?.case !== "append" && kind?.case !== "batch") || !isPrivateLog(kind.value.log),
+    "only a node can encrypt an entry of a private log: append with Client.appendLog or Client.appendAll",
+  );
+}
+
 /** Signs offline. Each call makes a new transaction, so **to retry, submit the same result again**. */
 export async function signTransaction(
   genesis: Genesis,
@@ -42,6 +53,7 @@ export async function signTransaction(
   requireBigInt("expiryMillis", expiryMillis);
   requireBytes("the salt", salt);
   for (const operation of operations) requireFieldTypes(OperationSchema, operation);
+  for (const operation of operations) requireNoPrivateAppend(operation);
   const accepted = new Set(["ed25519", ...genesis.schemes]);
   if (!accepted.has(signer.scheme)) {
     throw new UnsupportedSchemeError(signer.scheme, `on the chain ${genesis.name}, use ${[...accepted].join(" or ")}`);

@@ -37,7 +37,15 @@ async function writeAndProve({ url, genesisFile, name }: Record<"url" | "genesis
   }
 }
 
-test("the bundle signs, submits, subscribes and verifies in Chromium", async (t) => {
+/** Runs in the page. */
+async function appendPrivately({ url, genesisFile, name }: Record<"url" | "genesisFile" | "name", string>) {
+  const client = new quorate.Client(url, { genesis: quorate.parseGenesis(genesisFile) });
+  const log = (await client.call("log.share", { log: `+${name}`, writers: [], retentionMillis: 1n })).log as string;
+  await client.appendLog(log, "secret");
+  return new TextDecoder().decode((await client.readLog(log, { fromIndex: 1n })).entries[0]?.data);
+}
+
+test("the bundle signs, submits, subscribes, verifies and decrypts in Chromium", async (t) => {
   const url = env("QUORATE_RPC").split(",")[0]!;
   const genesisFile = readFileSync(env("QUORATE_GENESIS"), "utf8");
   const bundle = await build({
@@ -62,6 +70,7 @@ test("the bundle signs, submits, subscribes and verifies in Chromium", async (t)
   // By default, a node accepts only pages of its own origin.
   await page.goto(url);
   await page.evaluate(`${bundle.outputFiles[0]!.text}; void (globalThis.quorate = quorate)`);
-  const outcome = await page.evaluate(writeAndProve, { url, genesisFile, name: `ts-${randomUUID()}` });
-  assert.deepEqual(outcome, { streamed: true, proven: "blue" });
+  const given = { url, genesisFile, name: `ts-${randomUUID()}` };
+  assert.deepEqual(await page.evaluate(writeAndProve, given), { streamed: true, proven: "blue" });
+  assert.equal(await page.evaluate(appendPrivately, { ...given, name: `ts-${randomUUID()}` }), "secret");
 });

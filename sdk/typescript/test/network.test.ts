@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { randomUUID } from "node:crypto";
+import { hash, randomBytes, randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { connect, createServer, type AddressInfo, type Socket } from "node:net";
@@ -9,7 +9,7 @@ import * as quorate from "@quorate/client";
 import { Choice, kv, quorum, type Operation, type SchemeName, type Signer } from "@quorate/client";
 import { InstanceSchema } from "@quorate/client/proto/members";
 import { register } from "../examples/register.js";
-import { node, serve } from "./servers.js";
+import { error, node, serve } from "./servers.js";
 import { env } from "./support.js";
 
 const urls = env("QUORATE_RPC").split(",");
@@ -355,16 +355,93 @@ test("keys and headers are appended, and read by key with and without proof", as
   assert.deepEqual((await client.readLog(log, { entryKey: "other", fromIndex: 3n })).entries, []);
 });
 
+/** Passes a call on to a node. */
+async function forward(url: string, method: string, params: quorate.JsonObject, token?: string): Promise<object> {
+  const answer = await fetch(url, {
+    method: "POST",
+    headers: { "Content-Type": "application/json", ...(token && { Authorization: `Bearer ${token}` }) },
+    body: JSON.stringify({ jsonrpc: "2.0", id: 1, method, params }),
+  });
+  return { ...((await answer.json()) as object), id: undefined };
+}
+
+test("the transaction proves a producer's last number if the caller may not read its row", async (t) => {
+  const log = unique();
+  let lie = {};
+  const { url } = await node<quorate.JsonObject>(t, async (method, params) => {
+    if (params.table === "log/producers") return error(quorate.RpcCode.PERMISSION_DENIED);
+    const answer = (await forward(urls[0]!, method, params)) as { result: object };
+    return method === "log.openProducer" ? { result: { ...answer.result, ...lie } } : answer;
+  });
+  const client = new quorate.Client(url, { genesis });
+  await (await client.openProducer(log, "import")).appendAll([{ sequence: 7n, data: "a" }]);
+  assert.equal((await client.openProducer(log, "import")).lastSequence, 7n);
+  lie = { lastSequence: 9 };
+  await assert.rejects(client.openProducer(log, "import"), /false last number/);
+  lie = { txId: (await send(sender)).transaction.id, height: 1 };
+  await assert.rejects(client.openProducer(log, "import"), /has not opened the producer/);
+});
+
+test("a token for one private log appends, reads and proves, and a wrong node gets no text", async (t) => {
+  const [instanceId, token] = [`ts-${randomUUID()}`, randomBytes(32).toString("hex")];
+  const log = `${member}/+${instanceId}`;
+  await writer.call("log.share", { log, writers: [], retentionMillis: 1n });
+  await writer.call("system.register", { instanceId, prefixes: [`+${instanceId}`] });
+  await writer.call("token.create", { name: instanceId, sha256: hash("sha256", token), scopes: [`append:${log}`] });
+  await send(sender);
+  const seen: string[] = [];
+  const wrong = await node<quorate.JsonObject>(t, (method, params) => {
+    seen.push(method);
+    return forward(urls.at(-1)!, method, params);
+  });
+  let trimBefore: bigint | undefined;
+  const right = await node<quorate.JsonObject>(t, async (method, params) => {
+    const answer = await forward(urls[0]!, method, params, token);
+    if (trimBefore && method.startsWith("log.append")) await writer.call("log.trim", { log, before: trimBefore });
+    return answer;
+  });
+  // On a chain of one validator, there is no node of another member.
+  const client = new quorate.Client(urls.length > 1 ? [wrong.url, right.url] : right.url, { genesis });
+  await assert.rejects(right.client.call("member.list"), { code: quorate.RpcCode.PERMISSION_DENIED });
+
+  const content = { id: "1", entryKey: "a", headers: [{ name: "type", value }] };
+  assert.equal((await client.appendLog(log, "one", content)).outcome, "appended");
+  assert.deepEqual(
+    seen.filter((method) => method.startsWith("log.")),
+    urls.length > 1 ? ["log.get"] : [],
+  );
+  assert.equal((await client.appendLog(log, "one", content)).outcome, "repeated");
+  assert.equal((await client.appendLog(log, "other", content)).outcome, "conflict");
+  assert.equal((await client.appendLog(log, "late", { ifIndex: 1n })).outcome, "unmet");
+  await client.appendLog(log, "two");
+  await (await client.openProducer(log, "import")).appendAll([{ sequence: 7n, data: "three", entryKey: "a" }]);
+  assert.equal((await client.openProducer(log, "import")).lastSequence, 7n);
+  assert.equal(await client.findInLog(log, "1", { member }), 1n);
+
+  const texts = ({ entries }: quorate.LogRange) => entries.map(({ data }) => Buffer.from(data).toString());
+  for (const verify of [undefined, false] as const) {
+    assert.deepEqual(texts(await client.readLog(log, { fromIndex: 1n, waitMillis: 1, verify })), [
+      "one",
+      "two",
+      "three",
+    ]);
+    assert.deepEqual(texts(await client.readLog(log, { entryKey: "a", waitMillis: 1, verify })), ["one", "three"]);
+    assert.deepEqual((await client.followLog(log, { last: 3, verify }).next()).value?.headers, content.headers);
+  }
+
+  trimBefore = 5n;
+  assert.equal((await client.appendLog(log, "deleted", { id: "4" })).outcome, "appended");
+  trimBefore = 6n;
+  assert.equal((await client.appendAll(log, [{ data: "deleted", entryKey: "a" }]))[0]?.index, 5n);
+  await assert.rejects(client.readLog(log, { fromIndex: 1n }), { oldest: 6n });
+});
+
 test("the transaction proves the numbered entries that are deleted before their proof", async (t) => {
   const log = unique();
   const { url } = await node<quorate.JsonObject>(t, async (method, params) => {
-    const answer = await fetch(urls[0]!, {
-      method: "POST",
-      headers: { "Content-Type": "application/json" },
-      body: JSON.stringify({ jsonrpc: "2.0", id: 1, method, params }),
-    });
+    const answer = await forward(urls[0]!, method, params);
     if (method === "log.appendBatch") await writer.call("log.trim", { log, before: 3n });
-    return { ...((await answer.json()) as object), id: undefined };
+    return answer;
   });
   const entries = ["a", "b", "c"].map((data) => ({ data, entryKey: data }));
   assert.equal((await new quorate.Client(url, { genesis }).appendAll(log, entries)).at(-1)?.index, 3n);

@@ -10,8 +10,22 @@ import {
   verifyRequest,
   type ApprovalQuery,
   type Genesis,
+  type LogEntry,
 } from "@quorate/client";
-import { readRange, readSelection } from "#internal/receipt/range";
+import { isPrivateLog, readRange, readSelection } from "#internal/receipt/range";
+
+/** The plain text of a private entry, in hex. */
+export type Text = { data: string; key: string; headers: string[] } | null;
+
+export function textOf(entry: LogEntry): Text {
+  if (entry.sealed) return null;
+  const { data, entryKey = new Uint8Array(), headers = [] } = entry;
+  return {
+    data: toHex(data),
+    key: toHex(entryKey),
+    headers: headers.map(({ name, value }) => `${name}=${toHex(value)}`),
+  };
+}
 
 interface Verdict {
   verdict: string;
@@ -25,6 +39,7 @@ interface Verdict {
   range?: string;
   selection?: string;
   entries?: string[];
+  texts?: Text[];
 }
 
 /** A case of receipts.json or approvals.json. */
@@ -106,6 +121,7 @@ export function summary({
   range,
   selection,
   entries,
+  texts,
 }: Verdict): string {
   return [
     verdict,
@@ -119,6 +135,7 @@ export function summary({
     range,
     selection && `selection ${selection}`,
     entries?.join(),
+    texts?.map((text) => JSON.stringify(text && [text.data, text.key, text.headers])).join(),
   ]
     .filter(Boolean)
     .join(" ");
@@ -136,6 +153,7 @@ export function judge(given: Case): Verdict {
         [readRange(claim, block.chain) ? "range" : "selection"]:
           range && `${range.log} ${range.oldest} ${range.newest}`,
         entries: range?.entries.map(({ index, hash }) => `${index}:${toHex(hash)}`),
+        texts: range && isPrivateLog(range.log) ? range.entries.map(textOf) : undefined,
       };
     }
     const result = verifyRequest(genesis, receiptOf(given), queryOf(given), pin);

@@ -10,7 +10,7 @@ import { decodeCanonical, tryDecode } from "../protobuf.js";
 import { checkContent } from "./content.js";
 import type { Claim } from "./form.js";
 import { listRoot, stateRoot } from "./merkle.js";
-import { checkLinks } from "./range.js";
+import { checkLinks, checkOpenings } from "./range.js";
 
 const TABLES = new Map([
   ["decision", "quorum/decisions"],
@@ -34,6 +34,7 @@ export function checkClaim(claim: Claim, header: Header, schemes: Scheme[]): voi
   } else if (claim.kind === "entries") {
     for (const entry of claim.entries) prove(entry, header);
     checkLinks(claim);
+    checkOpenings(claim);
   } else {
     proveWithParts(claim.entry, header);
     if (claim.kind === "unexecuted") proveGaps(claim);

@@ -170,11 +170,13 @@ function readClaim(claim: wire.Receipt["claim"]): Claim {
 
 function checkRuns(runs: wire.Run[]): void {
   within("the number of values in all runs", runs.flatMap(({ values }) => values).length, 0, 8192);
-  for (const { values, siblings } of runs) {
+  for (const { values, siblings, openings } of runs) {
     wellFormed(values.length > 0, "a run has no value");
     for (const { length } of values) within("the size of a value", length, 0, MIB);
     within("the number of siblings", siblings.length, 0, 63);
     checkHashes(siblings);
+    wellFormed([0, values.length].includes(openings.length), "a run must have no openings, or one for each value");
+    for (const { length } of openings) wellFormed(length === 0 || length === 32, "an opening must have 32 bytes");
   }
 }
 

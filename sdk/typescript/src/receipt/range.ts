@@ -1,11 +1,13 @@
 // log.md, Entries and Receipts.
 import { requireBigInt, requireObject, requireText } from "../arguments.js";
 import { bytesOf, equal, hash, toHex, type Content } from "../bytes.js";
-import { check, wellFormed } from "../errors.js";
+import { check, QuorateError, wellFormed } from "../errors.js";
 import { EntrySchema, LogSchema, type Entry } from "../gen/quorate/log_pb.js";
+import type { Content as PlainText } from "../gen/quorate/log_v3_pb.js";
 import type { EntryClaim, Run } from "../gen/quorate/wire_pb.js";
 import { positionText } from "../position.js";
 import { tryDecodeCanonical } from "../protobuf.js";
+import { openEnvelope } from "./envelope.js";
 import type { Claim } from "./form.js";
 import { listRoot } from "./merkle.js";
 
@@ -13,7 +15,13 @@ import { listRoot } from "./merkle.js";
 export interface LogEntry {
   /** Its place in the log, from 1. */
   index: bigint;
+  /** Of a private log, the plain text. **Reading it throws if the entry is `sealed`.** */
   data: Uint8Array;
+  /**
+   * Only an entry of a private log that was not decrypted has it. It holds what is stored: the ciphertext, and the tag of any key.
+   * After a read, it is the node's word that the writer has appended something unreadable. Report such an entry, and go on.
+   */
+  sealed?: { data: Uint8Array; entryKey?: Uint8Array };
   /** The key by which readers can select it, if any. */
   entryKey?: Uint8Array;
   /** Its headers in their order, if it has any. */
@@ -50,8 +58,8 @@ export interface LogRange {
 }
 
 /**
- * Asks for at most `limit` entries of the log `MEMBER/NAME` or `@NAME`. A receipt has at most 8,192. With `entryKey`, it
- * asks for up to 1,000 entries with that key, and **nothing proves that none is left out**.
+ * Asks for at most `limit` entries of the log `MEMBER/NAME`, `MEMBER/+NAME` or `@NAME`. A receipt has at most 8,192.
+ * With `entryKey`, it asks for up to 1,000 entries with that key, and **nothing proves that none is left out**.
  */
 export type RangeQuery = { log: string; fromIndex: bigint; limit: number; entryKey?: Content };
 
@@ -62,7 +70,7 @@ export const MAX_RECEIPT_ENTRIES = 8192;
 
 export const EXPORT_LINE = bytesOf("quorate log export 1\n");
 
-const FULL_NAME = /^(@|[\w.-]{1,64}\/)[\w.-]{1,64}$/;
+const FULL_NAME = /^(@[\w.-]|[\w.-]{1,64}\/(\+(?!$)|[\w.-]))[\w.-]{0,63}$/;
 const LOGS = "log/logs";
 const ENTRIES = "log/entries";
 
@@ -83,6 +91,32 @@ function readValue(bytes: Uint8Array): { entry?: Entry; hash: Uint8Array } {
   return value;
 }
 
+/** The check of the openings and the reading of the range both need every plain text. The keys are the openings. */
+const opened = new WeakMap<Uint8Array, PlainText | undefined>();
+
+function plainText(log: string, value: Uint8Array, opening: Uint8Array | undefined): PlainText | undefined {
+  if (!opening?.length) return undefined;
+  if (!opened.has(opening)) {
+    const { entry } = readValue(value);
+    opened.set(opening, entry && openEnvelope(log, entry, opening));
+  }
+  return opened.get(opening);
+}
+
+/** The name may be short. */
+export function isPrivateLog(log: string): boolean {
+  return /^([^/]*\/)?\+/.test(log);
+}
+
+/** Moves the ciphertext to `sealed`. `data` is not enumerable, so that the entry can still be printed and copied. */
+export function sealedEntry({ data, entryKey, ...rest }: LogEntry): LogEntry {
+  const problem = `entry ${rest.index} is not decrypted: check its property sealed before you read its data`;
+  const get = (): never => {
+    throw new QuorateError(problem);
+  };
+  return Object.defineProperty({ ...rest, sealed: { data, entryKey } }, "data", { get }) as LogEntry;
+}
+
 /** The id of a numbered entry, if its producer is a temporary one (log.md, Temporary producers). */
 export function idOfNumber(producer: string, sequence: bigint): string | undefined {
   return producer.startsWith("auto:") ? `${producer}-${sequence}` : undefined;
@@ -98,7 +132,7 @@ export function requireLogName(log: string): void {
   requireText("the log", log);
   wellFormed(
     FULL_NAME.test(log),
-    "write the log as MEMBER/NAME or @NAME, where a name has 1 to 64 of A-Z a-z 0-9 . _ -",
+    "write the log as MEMBER/NAME or @NAME, where a name has 1 to 64 of A-Z a-z 0-9 . _ -, or as MEMBER/+NAME if it is private",
   );
 }
 
@@ -144,6 +178,18 @@ function checkRuns(runs: Run[], row: EntryClaim): void {
   }
 }
 
+/** receipts.md, Several entries. The links must have been checked. */
+export function checkOpenings({ entries, runs }: EntriesClaim): void {
+  const log = entries[0]!.name;
+  for (const { values, openings } of runs) {
+    check("opening", openings.length === 0 || isPrivateLog(log), "it has openings, but the log is not private");
+    for (const [i, opening] of openings.entries()) {
+      const opens = opening.length === 0 || plainText(log, values[i]!, opening);
+      check("opening", opens, "an opening does not open its entry");
+    }
+  }
+}
+
 /** Reads a verified claim, if it is a range. */
 export function readRange(claim: Claim, chainId: string): LogRange | undefined {
   return claim.kind === "entries" && claim.runs.length > 1 ? undefined : readSelection(claim, chainId);
@@ -158,29 +204,33 @@ export function readSelection(claim: Claim, chainId: string): LogRange | undefin
   const absent = { oldest: 1n, newest: 0n, hash: hash("quorate.log.name.v1", log) };
   const head = row.value ? tryDecodeCanonical(LogSchema, row.value) : absent;
   if (!head || (last && (last.kind !== ENTRIES || !last.value))) return undefined;
-  const runs = last ? [[...claim.predecessors, last.value!]] : claim.runs.map(({ values }) => values);
-  const entries = readEntries(runs, chainId);
+  const runs = last ? [{ values: [...claim.predecessors, last.value!], openings: [] }] : claim.runs;
+  const entries = readEntries(log, runs, chainId);
   if (!entries || (last && last.name !== `${log}/${String(entries.at(-1)!.index).padStart(19, "0")}`)) return undefined;
-  const previousHash = runs[0] ? readValue(runs[0][0]!).entry!.previousHash : head.hash;
+  const previousHash = runs[0] ? readValue(runs[0].values[0]!).entry!.previousHash : head.hash;
   return { log, oldest: head.oldest, newest: head.newest, entries, chainId, previousHash };
 }
 
-function readEntries(runs: Uint8Array[][], chainId: string): LogEntry[] | undefined {
+function readEntries(log: string, runs: Pick<Run, "values" | "openings">[], chainId: string): LogEntry[] | undefined {
   const entries: LogEntry[] = [];
-  for (const values of runs) {
+  const isPrivate = isPrivateLog(log);
+  for (const { values, openings } of runs) {
     for (const [i, value] of values.entries()) {
       const { entry, hash } = readValue(value);
       const next = (entries.at(-1)?.index ?? 0n) + 1n;
       if (!entry || entry.height < 0n || entry.time < 0n) return undefined;
       if (i === 0 ? entry.index < next : entry.index !== next) return undefined;
-      entries.push(logEntry(entry, hash, chainId));
+      const plain = plainText(log, value, openings[i]);
+      const read = logEntry(entry, plain ?? entry, hash, chainId);
+      entries.push(isPrivate && !plain ? sealedEntry(read) : read);
     }
   }
   return entries;
 }
 
-function logEntry(entry: Entry, hash: Uint8Array, chainId: string): LogEntry {
-  const { index, data, entryKey, headers, producer, sequence, id, member, key, height, time } = entry;
+function logEntry(entry: Entry, content: Entry | PlainText, hash: Uint8Array, chainId: string): LogEntry {
+  const { data, entryKey, headers } = content;
+  const { index, producer, sequence, id, member, key, height, time } = entry;
   return {
     index,
     data,
@@ -204,9 +254,10 @@ export function answers({ log, oldest, newest, entries }: LogRange, query: OpenR
   if (log !== query.log || entries.length > query.limit) return false;
   if (query.entryKey !== undefined) {
     const wanted = bytesOf(query.entryKey);
+    // The key of a sealed entry is unknown.
     return entries.every(
-      ({ index, entryKey }, i) =>
-        index > (entries[i - 1]?.index ?? fromIndex - 1n) && entryKey && equal(entryKey, wanted),
+      ({ index, entryKey, sealed }, i) =>
+        index > (entries[i - 1]?.index ?? fromIndex - 1n) && (sealed || (entryKey && equal(entryKey, wanted))),
     );
   }
   return entries.length === 0 ? newest < fromIndex : entries.every(({ index }, i) => index === fromIndex + BigInt(i));

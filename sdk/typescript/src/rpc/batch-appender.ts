@@ -12,6 +12,7 @@ import type { AppendAllOptions } from "./options.js";
 import type { Params } from "./params.js";
 import { randomId, type Producer, type TemporaryProducer } from "./producers.js";
 import { trustOf, type Trust } from "./proving.js";
+import { screeningOf } from "./screening.js";
 
 /** A call under way, for the entries from `first` to before `end`. */
 interface Flight {
@@ -116,8 +117,10 @@ export class BatchAppender {
     const proof = this.#trust && new AppendProof(nodes, log, this.#trust, options.signal);
     const abandon = new AbortController();
     const began = performance.now();
+    const method = "log.appendBatch";
     const answer = withFailover(nodes, {
-      method: "log.appendBatch",
+      method,
+      screening: screeningOf(nodes, method, { log }),
       params: (node) => this.#paramsFor(node, first, end),
       result: answerTo(end - first),
       signal: options.signal ? AbortSignal.any([options.signal, abandon.signal]) : abandon.signal,

@@ -150,7 +150,7 @@ export class Client {
   }
 
   /**
-   * Has a node sign an append to the log `MEMBER/NAME` or `@NAME`, and waits until it is final. **Check the outcome.**
+   * Has a node sign an append to the log `MEMBER/NAME`, `MEMBER/+NAME` or `@NAME`, and waits until it is final. **Check the outcome.**
    * If the answer is lost, the append is repeated at the other nodes of the same member. An error has `outcomeUnknown` if
    * the entry may have been appended nevertheless. If you gave no id, repeat the append with the error's `id`.
    * With a genesis, the outcome is proven, except for `height`, `txId`, `created`, and whether it was a repetition.
@@ -183,7 +183,7 @@ export class Client {
   /**
    * Reads consecutive entries of the log `MEMBER/NAME` or `@NAME`. There are none only if it ends before the first one.
    * With `entryKey`, it reads only those with that key. Pass `next` as `fromIndex` to go on. If it is verified, the result
-   * has the proven `block`.
+   * has the proven `block`. An entry of the private log `MEMBER/+NAME` has its plain text, unless it is `sealed`.
    * @throws `HistoryChangedError`, `BehindPositionError`, `TrimmedError` or `ReceiptRefusedError`
    */
   async readLog(log: string, options: ReadLogOptions): Promise<LogRange & { next: bigint; block?: Header }> {

@@ -7,6 +7,7 @@ import { METHOD_KINDS } from "./kinds.js";
 import { blame, type Endpoint, type Nodes } from "./nodes.js";
 import { pause } from "./outage.js";
 import { refusesBase64, writeParams, type Params } from "./params.js";
+import { isNoReader, screen, screeningOf, type Screening } from "./screening.js";
 import { newRequestId, post, readAnswer, writeRequest } from "./transport.js";
 
 /** How a request moves between the nodes. */
@@ -23,6 +24,8 @@ interface Policy<T> {
   needsMember?: boolean;
   /** Whether the preferred node has just had a write finalized, and so is not stale. */
   isFresh?: boolean;
+  /** What each node must pass before it gets the request. For a `Call`, fixed parameters imply it. */
+  screening?: Screening;
   /** Called for each attempt at a write that has failed, and may have taken effect. */
   onAmbiguous?: () => void;
   /** In a verified read, whether an error rests on a receipt. Any other is only one node's word, so the next is asked. */
@@ -58,7 +61,8 @@ export function withMember<T>(nodes: Nodes, call: Call<T>): Promise<{ result: T;
   // A verified read needs to name no chain, because its receipt shows it.
   const chainId = isReading(call.method) ? undefined : nodes.verifiedChainId;
   const isInconclusive = ({ result }: { result: T }) => call.isInconclusive?.(result) ?? false;
-  return tryNodes(nodes, { ...call, isInconclusive }, async (node) => {
+  const screening = typeof call.params === "function" ? call.screening : screeningOf(nodes, call.method, call.params);
+  return tryNodes(nodes, { ...call, isInconclusive, screening }, async (node) => {
     return {
       result: await exchange(node, call, node.chainId ?? chainId),
       member: nodes.members.get(node),
@@ -103,6 +107,7 @@ export async function tryNodes<T>(nodes: Nodes, policy: Policy<T>, ask: (node: E
       if (signedBy !== undefined && member !== signedBy) continue;
       const isFresh = policy.isFresh && attempt === 0;
       if (needsProbe && !isFresh && node !== candidates.at(-1)) await exchange(node, { ...PROBE, signal });
+      if (policy.screening) await screen(node, policy.screening, (call) => exchange(node, { ...call, signal }));
       sent = true;
       const result = await ask(node);
       nodes.prefer(node);
@@ -162,7 +167,8 @@ export function mostHopeful(failures: RequestError[]): RequestError {
   }
   const transient = telling.filter((failure) => failure.transient);
   // What a node says explains more than a lost connection.
-  return transient.find((failure) => failure instanceof RpcError) ?? transient[0] ?? telling[0]!;
+  const hopeful = transient.find((failure) => failure instanceof RpcError) ?? transient[0];
+  return hopeful ?? telling.find((failure) => !isNoReader(failure)) ?? telling[0]!;
 }
 
 /** {@link mostHopeful} gives such an error only if all nodes had one. */
@@ -194,7 +200,7 @@ export async function exchange<T>(node: Endpoint, call: Call<T>, chainId = node.
 
 function isNodeSpecific(error: RequestError): boolean {
   if (!(error instanceof RpcError)) return true;
-  if (error.code === RpcCode.CHAIN_MISMATCH) return true;
+  if (error.code === RpcCode.CHAIN_MISMATCH || isNoReader(error)) return true;
   // A member's storage budget and an overload of the chain are the same at all nodes.
   const { code, retryAfterMillis } = error.data;
   const isOfChain = code === "BUDGET_EXHAUSTED" || (code === "MEMPOOL_FULL" && retryAfterMillis !== undefined);
@@ -211,6 +217,6 @@ function mayHaveTakenEffect(error: RequestError): boolean {
   if (error instanceof TransportError) return error.kind !== "denied" && !error.unsent;
   if (!(error instanceof RpcError)) return true;
   if (error.code === RpcCode.TRANSACTION_REFUSED || error.code === RpcCode.CHAIN_MISMATCH) return false;
-  const isTurnedAway = error.code === RpcCode.OVERLOADED || error.data.lagging === true;
+  const isTurnedAway = error.code === RpcCode.OVERLOADED || error.data.lagging === true || isNoReader(error);
   return !isTurnedAway || error.data.txId !== undefined || error.data.txIds !== undefined;
 }

@@ -35,7 +35,7 @@ export async function findInLog(
   if (!(await proveInTree(nodes, log, index, proving))) return undefined;
   // Only the entry itself proves an id in the log's tree.
   try {
-    const reading = { limit: 1, verify: trust, minHeight, consistency, signal };
+    const reading = { limit: 1, disclose: false, verify: trust, minHeight, consistency, signal };
     const [entry] = (await readPage(nodes, log, { index: index - 1n }, reading)).entries;
     const hasId = entry?.member === member && haveSameName(entry, { id });
     check("claim", hasId, `entry ${index} of ${log} lacks the id that the node has found there: ask another node`);

@@ -1,14 +1,13 @@
 // Proves what a node says of appends (log.md, Append).
 import type { Header } from "../consensus.js";
 import { check, QuorateError } from "../errors.js";
-import { verifyTransactionContent } from "../receipt/answers.js";
-import { MAX_RECEIPT_ENTRIES, type LogEntry } from "../receipt/range.js";
+import { isPrivateLog, MAX_RECEIPT_ENTRIES, type LogEntry } from "../receipt/range.js";
 import { TrimmedError, UnprovenAppendError } from "./errors.js";
 import { appendsOf, type Claimed } from "./log-calls.js";
 import { readPage } from "./log-read.js";
 import { haveSameContent, haveSameName } from "./new-entry.js";
 import type { Nodes } from "./nodes.js";
-import { prove, proveIndexOf, proveInTree, type Trust } from "./proving.js";
+import { proveExecution, proveIndexOf, proveInTree, type Trust } from "./proving.js";
 import { recencyCheck } from "./recency.js";
 
 export interface ClaimedTransaction {
@@ -17,10 +16,12 @@ export interface ClaimedTransaction {
   appends: Claimed[];
 }
 
-function areSame(a: Claimed, b: Claimed): boolean {
+/** Nothing decrypts a transaction, so it proves no text of a private log. */
+function areSame(log: string, a: Claimed, b: Claimed): boolean {
   const haveSameConditions = a.call.ifIndex === b.call.ifIndex && a.call.ifRevision === b.call.ifRevision;
   const haveSameResult = a.outcome === b.outcome && a.index === b.index;
-  return haveSameResult && haveSameConditions && haveSameName(a.call, b.call) && haveSameContent(a.call, b.call);
+  const mayHaveSameContent = isPrivateLog(log) || haveSameContent(a.call, b.call);
+  return haveSameResult && haveSameConditions && haveSameName(a.call, b.call) && mayHaveSameContent;
 }
 
 /** Create it before the appends are sent, because the age of their blocks counts from then. */
@@ -98,6 +99,7 @@ export class AppendProof {
 
   /** In a conflict, the entry that has the id has other content. */
   #requireEntry(entry: LogEntry, { call, outcome }: Claimed, member: string | undefined): void {
+    check("claim", !entry.sealed, `the node does not disclose entry ${entry.index} of ${this.log}`);
     const isNamedAlike = haveSameName(entry, call) && entry.member === (member ?? entry.member);
     const isRight = isNamedAlike && haveSameContent(entry, call) === (outcome !== "conflict");
     check("claim", isRight, `entry ${entry.index} of ${this.log} is not the one that was appended`);
@@ -106,22 +108,17 @@ export class AppendProof {
   /** The transaction may also have the calls of others (consistency.md, Shared transactions). */
   async #proveResults({ txId, height, appends }: ClaimedTransaction): Promise<void> {
     const { nodes, log, trust, signal } = this;
-    check("claim", /^[0-9a-f]{64}$/.test(txId), "the node names no transaction");
-    const verify = (receipt: Uint8Array) => {
-      const proven = verifyTransactionContent(trust.genesis, receipt, { id: txId }, trust.pin);
-      check("claim", proven.status === "succeeded", "the transaction has failed");
-      let found = 0;
-      for (const made of proven.operations.flatMap((each, i) => appendsOf(log, each, proven.results[i]?.result))) {
-        if (found < appends.length && areSame(made, appends[found]!)) found++;
-      }
-      check("claim", found === appends.length, "the transaction has not made these appends with these results");
-      return proven;
-    };
-    await prove(
+    await proveExecution(
       nodes,
-      { tx: txId, content: true },
+      txId,
       { ...trust, minHeight: height, signal },
-      verify,
+      (calls) => {
+        let found = 0;
+        for (const made of calls.flatMap((call) => appendsOf(log, call, call.result))) {
+          if (found < appends.length && areSame(log, made, appends[found]!)) found++;
+        }
+        check("claim", found === appends.length, "the transaction has not made these appends with these results");
+      },
       this.#requireRecent,
     );
   }

@@ -12,10 +12,15 @@ import { exchange, mostHopeful, tryNodes } from "./failover.js";
 import { chainOfError, rangeFor } from "./logs.js";
 import type { Endpoint, Nodes } from "./nodes.js";
 import type { ReadLogOptions } from "./options.js";
-import { keyParams, receiptCall, trustOf, type Trust } from "./proving.js";
+import { queryParams, receiptCall, trustOf, type Trust } from "./proving.js";
 import { recencyCheck } from "./recency.js";
+import { screeningOf } from "./screening.js";
 
-type Options = Omit<ReadLogOptions, "fromIndex" | "after">;
+type Options = Omit<ReadLogOptions, "fromIndex" | "after"> & {
+  /** False if the caller needs no plain text of a private log. */
+  disclose?: boolean;
+};
+type Query = OpenRangeQuery & { disclose: boolean };
 type Page = LogRange & { block?: Header };
 
 /** A node is not on the chain of the genesis file. Nothing proves that, so the other nodes are asked. */
@@ -31,9 +36,10 @@ export const BEYOND_THE_END = { index: 2n ** 52n };
 
 /** @param after - nothing, to begin with the oldest entry that the log has when the request arrives */
 export async function readPage(nodes: Nodes, log: string, after: LogPosition | undefined, options: Options) {
-  const { limit = MAX_READ_ENTRIES, waitMillis = 0, entryKey, signal } = options;
+  const { limit = MAX_READ_ENTRIES, waitMillis = 0, entryKey, minHeight, consistency, signal } = options;
+  const { disclose = after !== BEYOND_THE_END } = options;
   const verify = trustOf(nodes, options);
-  const query = { log, fromIndex: after && after.index + 1n, limit, entryKey };
+  const query = { log, fromIndex: after && after.index + 1n, limit, entryKey, disclose };
   requireRangeQuery(query);
   requireInteger("waitMillis", waitMillis, 0, 30_000);
   if (verify) requireChain(after, verify.genesis.chainId, "the genesis file");
@@ -41,8 +47,10 @@ export async function readPage(nodes: Nodes, log: string, after: LogPosition | u
   if (entryKey !== undefined) requireInteger("the limit of a read by key", limit, 1, MAX_READ_ENTRIES);
   const read = verify === undefined ? believing(query, after, options) : verifying(query, verify, options);
   const isProven = verify && isTrimmed;
+  const method = "log.read";
+  const screening = screeningOf(nodes, method, { log, entryKey, minHeight, consistency });
   try {
-    return await tryNodes(nodes, { method: "log.read", signal, isProven, choose: mostTelling }, async (node) => {
+    return await tryNodes(nodes, { method, signal, screening, isProven, choose: mostTelling }, async (node) => {
       const page = await read(node);
       if (after) requireContinuation(after, page, node);
       return page;
@@ -58,7 +66,7 @@ function isTrimmed(error: unknown): error is RpcError {
   return error instanceof RpcError && error.data.code === "TRIMMED";
 }
 
-function believing(query: OpenRangeQuery, after: LogPosition | undefined, options: Options) {
+function believing(query: Query, after: LogPosition | undefined, options: Options) {
   return async (node: Endpoint): Promise<Page> => {
     try {
       const page = await callRead(node, query, options);
@@ -72,12 +80,14 @@ function believing(query: OpenRangeQuery, after: LogPosition | undefined, option
   };
 }
 
-function verifying(query: OpenRangeQuery, verify: Trust, options: Options) {
+function verifying(query: Query, verify: Trust, options: Options) {
   const { genesis, pin, maxAgeMillis } = verify;
   const { waitMillis = 0, minHeight } = options;
   const requireRecent = recencyCheck(minHeight, maxAgeMillis);
+  // A node must decrypt to select by key.
+  const withoutText = { ...query, entryKey: undefined, disclose: false };
 
-  async function prove(node: Endpoint, wanted: OpenRangeQuery): Promise<Page> {
+  async function prove(node: Endpoint, wanted: Query): Promise<Page> {
     const page = verifyLog(genesis, await exchange(node, receiptCall(wanted, { ...options, pin })), wanted, pin);
     requireRecent(page.block);
     return page;
@@ -85,7 +95,7 @@ function verifying(query: OpenRangeQuery, verify: Trust, options: Options) {
 
   /** A reader may go on at the oldest index, so a false one would make it skip entries. */
   async function provenDeletion(node: Endpoint, { code, data }: RpcError): Promise<RpcError> {
-    const bounds = await prove(node, { ...query, fromIndex: BEYOND_THE_END.index }).catch((error: unknown) => {
+    const bounds = await prove(node, { ...withoutText, fromIndex: BEYOND_THE_END.index }).catch((error: unknown) => {
       if (!isTrimmed(error)) throw error;
     });
     const isDeleted = bounds && query.fromIndex !== undefined && query.fromIndex < bounds.oldest;
@@ -97,7 +107,7 @@ function verifying(query: OpenRangeQuery, verify: Trust, options: Options) {
   return async (node: Endpoint): Promise<Page> => {
     try {
       // The answer only ends the wait. A node that hides an entry here must still prove where the log ends.
-      if (waitMillis !== 0) await callRead(node, { ...query, limit: 1 }, options);
+      if (waitMillis !== 0) await callRead(node, { ...withoutText, limit: 1 }, options);
       return await prove(node, query);
     } catch (error) {
       const isForeign =
@@ -110,11 +120,17 @@ function verifying(query: OpenRangeQuery, verify: Trust, options: Options) {
   };
 }
 
-function callRead(node: Endpoint, query: OpenRangeQuery, options: Options): Promise<LogRange> {
+function callRead(node: Endpoint, query: Query, options: Options): Promise<LogRange> {
   const { waitMillis = 0, minHeight, consistency, signal } = options;
   const params = { log: query.log, from: query.fromIndex, limit: query.limit, waitMillis, minHeight, consistency };
   const result = rangeFor(query);
-  return exchange(node, { method: "log.read", params: { ...params, ...keyParams(query) }, result, waitMillis, signal });
+  return exchange(node, {
+    method: "log.read",
+    params: { ...params, ...queryParams(query) },
+    result,
+    waitMillis,
+    signal,
+  });
 }
 
 function requireChain(after: LogPosition | undefined, found: string | undefined, source: string): void {

@@ -2,7 +2,7 @@
 import { bytesOf, fromHex } from "../bytes.js";
 import type { JsonObject } from "../json.js";
 import { positionText } from "../position.js";
-import { answers, type LogEntry, type LogRange, type OpenRangeQuery } from "../receipt/range.js";
+import { answers, sealedEntry, type LogEntry, type LogRange, type OpenRangeQuery } from "../receipt/range.js";
 import {
   anyObject,
   boolean,
@@ -65,6 +65,8 @@ export interface LogTerms {
   revision?: bigint;
   /** A time until which earlier terms keep new entries too. */
   keptUntilMillis?: bigint;
+  /** The members that may read new entries. Only a private log has them. */
+  readers?: string[];
   /** The chain's version of the module `log`. A node of release 0.7.0 does not state it. */
   moduleVersion?: number;
 }
@@ -79,6 +81,7 @@ export const logTerms: Shape<LogTerms> = map(
       expire: withDefault(boolean, false),
       revision: optional(uint63),
       keptUntilMillis: optional(uint63),
+      readers: optional(list(text)),
     }),
     moduleVersion: optional(uint31),
   }),
@@ -113,9 +116,10 @@ const entryHead = openObject({
   height: uint63,
   timeMillis: uint63,
   hash: runningHash,
+  sealed: optional(boolean),
 });
 
-const entry: Shape<Omit<LogEntry, "position">> = (json, path) => {
+const entry: Shape<Omit<LogEntry, "position" | "sealed"> & { sealed?: boolean }> = (json, path) => {
   const given = anyObject(json, path);
   const hasKey = "entryKey" in given || "entryKeyHex" in given;
   return { ...entryHead(json, path), data: dataOf(json, path), entryKey: hasKey ? keyOf(json, path) : undefined };
@@ -133,7 +137,10 @@ const page = openObject({
 /** The result of `log.read`. A node that sends other entries counts as failed, so that the next one is asked. */
 export function rangeFor(query: OpenRangeQuery): Shape<LogRange> {
   return map(page, ({ asOf: { chainId }, entries, ...rest }) => {
-    const positioned = entries.map((each) => ({ ...each, position: positionText({ ...each, chainId }) }));
+    const positioned = entries.map(({ sealed, ...each }) => {
+      const read = { ...each, position: positionText({ ...each, chainId }) };
+      return sealed ? sealedEntry(read) : read;
+    });
     const range = { ...rest, entries: positioned, chainId };
     if (answers(range, query)) return range;
     throw new TransportError("malformed", "the node's entries do not match the request: use another node");

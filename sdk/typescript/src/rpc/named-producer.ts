@@ -1,9 +1,7 @@
 // log.md, Producers.
 import { randomBytes } from "@noble/hashes/utils.js";
 import { requireText } from "../arguments.js";
-import { equal } from "../bytes.js";
-import { check, wellFormed } from "../errors.js";
-import { ProducerSchema } from "../gen/quorate/log_v3_pb.js";
+import { wellFormed } from "../errors.js";
 import { requireLogName } from "../receipt/range.js";
 import { openObject, text, uint63 } from "../shape.js";
 import { BatchAppender } from "./batch-appender.js";
@@ -13,7 +11,8 @@ import { IncompleteAppendError, outcomesOf, type AppendOutcome } from "./log-app
 import { checkNumbered, type Checked, type NumberedEntry } from "./new-entry.js";
 import type { Nodes } from "./nodes.js";
 import type { AppendAllOptions, OpenProducerOptions } from "./options.js";
-import { proveRow, trustOf } from "./proving.js";
+import { proveOpened } from "./producer-proof.js";
+import { trustOf } from "./proving.js";
 
 type Options = Omit<AppendAllOptions, "member" | "verify">;
 
@@ -30,7 +29,7 @@ export interface NamedProducer {
   appendAll(entries: Iterable<NumberedEntry>, options?: Options): Promise<AppendOutcome[]>;
 }
 
-const result = openObject({ member: text, lastSequence: uint63, height: uint63 });
+const result = openObject({ member: text, lastSequence: uint63, height: uint63, txId: text });
 
 export async function openProducer(
   nodes: Nodes,
@@ -50,14 +49,7 @@ export async function openProducer(
   const opened = await withFailover(nodes, call);
   const member = options.member ?? opened.member;
   if (trust) {
-    const row = { table: "log/producers", key: `${log}/${member}/${name}` };
-    const { entry } = await proveRow(nodes, row, ProducerSchema, { ...trust, minHeight: opened.height, signal });
-    check(
-      "claim",
-      entry && equal(entry.session, session),
-      `the producer ${name} has another session: another process may have opened it`,
-    );
-    check("claim", entry.last === opened.lastSequence, `the node states a false last number of ${name}`);
+    await proveOpened(nodes, { ...opened, log, name, session, member }, { ...trust, minHeight: opened.height, signal });
   }
   const producer = { name, session, member, last: opened.lastSequence };
   let lastGiven = producer.last;

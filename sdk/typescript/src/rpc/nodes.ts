@@ -14,6 +14,8 @@ export interface Endpoint {
   lean?: boolean;
   /** Whether this node has refused base64. All copies of the endpoint share this object. */
   dialect: { isHexOnly: boolean };
+  /** The private logs for which this node has passed the screening, each with the time until which that holds. */
+  passes: Map<string, number>;
   /** Whether any node has ever answered the client. All its endpoints share this object. */
   contact: { hasAnswered: boolean };
 }
@@ -64,7 +66,8 @@ export class Nodes {
       const secret = tokenIn(node.token ?? token ?? "");
       const url = parseUrl(node.url.trim());
       if (secret) requireSafeForToken(url, trustedNetwork);
-      return { url, token: secret, timeoutMillis, chainId: genesis?.chainId, contact, dialect: { isHexOnly: false } };
+      const dialect = { isHexOnly: false };
+      return { url, token: secret, timeoutMillis, chainId: genesis?.chainId, contact, dialect, passes: new Map() };
     });
   }
 

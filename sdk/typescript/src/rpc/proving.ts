@@ -2,13 +2,14 @@
 import type { DescMessage, MessageShape } from "@bufbuild/protobuf";
 import { requireType } from "../arguments.js";
 import { bytesOf } from "../bytes.js";
-import { wellFormed } from "../errors.js";
+import { check, wellFormed } from "../errors.js";
 import type { Header } from "../consensus.js";
 import { LogSchema, PositionSchema } from "../gen/quorate/log_pb.js";
 import type { Genesis } from "../genesis.js";
 import { schemeNamed } from "../keys.js";
-import { verifyEntry } from "../receipt/answers.js";
-import type { OpenRangeQuery } from "../receipt/range.js";
+import type { Operation } from "../operations.js";
+import { verifyEntry, verifyTransactionContent } from "../receipt/answers.js";
+import { isPrivateLog, type OpenRangeQuery } from "../receipt/range.js";
 import { bytes, map, openObject } from "../shape.js";
 import { exchange, tryNodes, type Call } from "./failover.js";
 import type { Nodes } from "./nodes.js";
@@ -18,13 +19,13 @@ import { recencyCheck } from "./recency.js";
 
 /**
  * What a receipt is to prove. `policy` is a pin. With `expiryMillis`, it can prove that a transaction never executed.
- * With `content`, it also proves the sender and calls.
+ * With `content`, it also proves the sender and calls. With `disclose`, it also proves the plain text of a private log.
  */
 export type About =
   | { policy: string; request: string }
   | { decision: string }
   | { key: string; table?: string }
-  | OpenRangeQuery
+  | (OpenRangeQuery & { disclose?: boolean })
   | { tx: string; expiryMillis?: bigint; content?: true };
 
 /** What the proofs of one call rest on. */
@@ -61,14 +62,19 @@ export function receiptCall(about: About, { pin, minHeight, consistency, signal 
       "text or a number, and bytes as toHex makes them",
     );
   }
-  const params = { ...about, ...keyParams(about), from: pin?.height, minHeight, consistency };
+  const params = { ...about, ...queryParams(about), from: pin?.height, minHeight, consistency };
   return { method: "chain.receipt", params, result, signal };
 }
 
-/** Replaces the key of a query by the parameter that takes any bytes. */
-export function keyParams(about: About): Params {
-  const key = "entryKey" in about ? about.entryKey : undefined;
-  return { entryKey: undefined, entryKeyHex: key === undefined ? undefined : bytesOf(key, "entryKey") };
+/** Replaces the key of a query by the parameter that takes any bytes. A node of release 0.7.0 would refuse `disclose`. */
+export function queryParams(about: About): Params {
+  if (!("log" in about)) return {};
+  const { log, entryKey, disclose } = about;
+  return {
+    entryKey: undefined,
+    entryKeyHex: entryKey === undefined ? undefined : bytesOf(entryKey, "entryKey"),
+    disclose: isPrivateLog(log) ? disclose : undefined,
+  };
 }
 
 /** Asks one node after the other. */
@@ -85,6 +91,27 @@ export function prove<T extends { block: Header }>(
     requireRecent(proven.block);
     return proven;
   });
+}
+
+/**
+ * Proves that a transaction has succeeded.
+ * @param read - gets its calls with their results, and refuses the receipt if the expected ones are not among them
+ */
+export async function proveExecution<T>(
+  nodes: Nodes,
+  txId: string,
+  options: Trust & ReceiptOptions,
+  read: (calls: (Operation & { result?: Uint8Array })[]) => T,
+  requireRecent?: ReturnType<typeof recencyCheck>,
+): Promise<T> {
+  check("claim", /^[0-9a-f]{64}$/.test(txId), "the node names no transaction");
+  const verify = (receipt: Uint8Array) => {
+    const proven = verifyTransactionContent(options.genesis, receipt, { id: txId }, options.pin);
+    check("claim", proven.status === "succeeded", "the transaction has failed");
+    const calls = proven.operations.map((operation, i) => ({ ...operation, result: proven.results[i]?.result }));
+    return { block: proven.block, value: read(calls) };
+  };
+  return (await prove(nodes, { tx: txId, content: true }, options, verify, requireRecent)).value;
 }
 
 /** Whether version 3 of the module has appended this entry, whose id then has no row that a receipt could show. */

@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fromHex, toHex, verifyAnyReceipt, verifyExport, type LogEntry } from "@quorate/client";
-import { genesisNamed, vectors } from "../support.js";
+import { genesisNamed, textOf, vectors, type Text } from "../support.js";
 
 type Case = Record<"name" | "genesis" | "log" | "verdict" | "exportHex" | "check" | "block" | "range", string> & {
   entries: string[];
+  texts?: Text[];
   from?: number;
   to?: number;
 };
@@ -18,8 +19,8 @@ for (const given of vectors<Case>("exports.json")) {
     const [genesis, file, { log }] = [genesisNamed(given.genesis), fromHex(given.exportHex), given];
     const [fromIndex, toIndex] = [given.from, given.to].map((index) => (index ? BigInt(index) : undefined));
     for (const length of [3, file.length]) {
-      const entries: string[] = [];
-      const onEntry = ({ index, hash }: LogEntry) => entries.push(`${index}:${toHex(hash)}`);
+      const entries: LogEntry[] = [];
+      const onEntry = (entry: LogEntry) => entries.push(entry);
       const verdict = verifyExport(genesis, inPieces(file, length), { log, fromIndex, toIndex, onEntry });
       if (given.verdict === "refused") {
         await assert.rejects(verdict, { check: given.check });
@@ -27,7 +28,11 @@ for (const given of vectors<Case>("exports.json")) {
       }
       const { block, first, last } = await verdict;
       assert.deepEqual([`${block.height}:${block.id}`, `${log} ${first} ${last}`], [given.block, given.range]);
-      assert.deepEqual(entries, given.entries);
+      assert.deepEqual(
+        entries.map(({ index, hash }) => `${index}:${toHex(hash)}`),
+        given.entries,
+      );
+      if (given.texts) assert.deepEqual(entries.map(textOf), given.texts);
       await assert.rejects(verifyExport(genesis, [file], { log: "@other" }), { check: "claim" });
       assert.throws(() => verifyAnyReceipt(genesis, file), /use verifyExport/);
     }

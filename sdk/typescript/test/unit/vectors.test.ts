@@ -199,5 +199,6 @@ for (const file of ["receipts.json", "approvals.json"]) {
 
 test("no file of vectors is left out", () => {
   const files = readdirSync(VECTORS).filter((file) => file.endsWith(".json"));
-  assert.deepEqual(new Set(files), new Set([...covered, "exports.json"])); // see export.test.ts
+  // These two have export.test.ts and private-log.test.ts.
+  assert.deepEqual(new Set(files), new Set([...covered, "exports.json", "private-logs.json"]));
 });

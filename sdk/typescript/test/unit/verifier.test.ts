@@ -244,3 +244,10 @@ test("an exported log is printed entry by entry, and its verdict comes last", ()
   assert.match(verifyExport("the end is missing"), /^1 .*\nREFUSED at check export: the file ends before entry 3/s);
   assert.match(verifyExport("two receipts", "--log", "alice/orders", "--to", "4"), /^1 .*lacks entry 4/s);
 });
+
+test("a disclosed entry shows its plain text, and any other is marked as encrypted", () => {
+  const name = "private: an unreadable entry after a good one";
+  assert.match(verify(name, "").stdout, / three\n +4 .* 0x\.\.\. \(encrypted, \d+ bytes\)\n/);
+  const [good, bad] = JSON.parse(verify(name, "--json").stdout).entries;
+  assert.deepEqual([good.data, good.entryKey, good.sealed, bad.sealed], ["three", "a", undefined, true]);
+});

@@ -14,6 +14,7 @@ const ENTRIES = 20;
 const MAX_KEY_BYTES = 1024;
 const SHOWN_KEY_LENGTH = 100;
 const SEARCHED_LOGS = 10_000;
+const PERMISSION_DENIED = -32007;
 const NAME = String.raw`((?:@|[\w.-]{1,64}/\+?)[\w.-]{1,64})`;
 
 /** The entries that were shown last, oldest first. They never change, so a refresh fetches only the others. */
@@ -31,7 +32,8 @@ function route() {
   if (list !== null) return { page: "logs", link, title: "Logs", after: list[1] };
   const [, selectedLog, key, from] =
     location.hash.match(String.raw`^#log/${NAME}\?key=((?:[0-9a-f]{2})+)(?:&from=([1-9]\d{0,14}))?$`) ?? [];
-  if (key && !isPrivate(selectedLog)) return { page: "log", link, title: `Log ${selectedLog}`, log: selectedLog, key, from: Number(from ?? 1) };
+  if (key && !isPrivate(selectedLog))
+    return { page: "log", link, title: `Log ${selectedLog}`, log: selectedLog, key, from: Number(from ?? 1) };
   const [, log, name, index] =
     location.hash.match(String.raw`^#log/${NAME}(?:\?(from|last|transaction)=([1-9]\d{0,14}))?$`) ?? [];
   return log && { page: "log", link, title: `Log ${log}`, log, ...(name && { [name]: Number(index) }) };
@@ -43,7 +45,22 @@ const ask = (method, params) => connection.find(method, { ...params, consistency
 const askEntries = (params) => ask("log.read", isPrivate(params.log) ? { ...params, disclose: false } : params);
 
 async function build(wanted) {
-  return { sections: [await builderOf(wanted)(wanted)] };
+  try {
+    return { sections: [await builderOf(wanted)(wanted)] };
+  } catch (failure) {
+    if (failure.code !== PERMISSION_DENIED) throw failure;
+    return { sections: [lackOfScope(wanted.title, failure)] };
+  }
+}
+
+/** A token for logs may call only some of the methods that these pages need. */
+function lackOfScope(title, { message }) {
+  const advice = ", which the dashboard needs. To enter another token, open the dashboard in a new tab.";
+  return section(
+    title,
+    html("p", {}, "Your token lacks the scope ", code("read"), advice),
+    note(`The node answers: ${message}.`),
+  );
 }
 
 function builderOf({ page, key, transaction }) {
@@ -108,7 +125,11 @@ async function entryList({ title, log, from, last }) {
     title,
     html("p", { id: "log-note" }, size(bounds) + outside(bounds, from ?? last)),
     isPrivate(log)
-      ? note("This log is private, so its entries are encrypted. A reader gets them with ", code(`quorate log read ${log}`), ".")
+      ? note(
+          "This log is private, so its entries are encrypted. A reader gets them with ",
+          code(`quorate log read ${log}`),
+          ".",
+        )
       : "",
     html(
       "div",
@@ -321,7 +342,9 @@ addFinder(async (text) => {
   }
   const from = index?.replaceAll(",", "");
   return names
-    .filter((log) => [log, log.replace(/^(@|.*\/)/, ""), log.replace(/^.*\+/, "")].some((form) => form.toLowerCase() === name))
+    .filter((log) =>
+      [log, log.replace(/^(@|.*\/)/, ""), log.replace(/^.*\+/, "")].some((form) => form.toLowerCase() === name),
+    )
     .map((log) =>
       from === undefined
         ? { href: `#log/${log}`, text: `Log ${log}` }

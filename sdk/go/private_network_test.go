@@ -15,7 +15,7 @@ import (
 
 // tokenFor returns a token that appends only to one of alice's logs.
 func tokenFor(t *testing.T, admin *Client, log string) string {
-	name, secret := "go-"+rand.Text(), rand.Text()+rand.Text()
+	name, secret := "go-"+strings.ToLower(rand.Text()), rand.Text()+rand.Text()
 	prefixes := []string{strings.TrimPrefix(log, "alice/")}
 	check(t, admin.Call(t.Context(), "system.register", params{"instanceId": name, "prefixes": prefixes}, nil))
 	token := params{"name": name, "sha256": hashOf(secret), "scopes": []string{"append:" + log}}

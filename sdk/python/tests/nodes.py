@@ -16,10 +16,11 @@ def fresh_name() -> str:
     return f"alice/python-{uuid.uuid4().hex}"
 
 
-def forward(method: str, params: Json) -> Json:
-    """The response of alice's node, for a server that stands in front of it."""
-    with httpx.Client(trust_env=False, verify=False, timeout=30) as http:
-        response: Json = http.post(URLS[0], json={"jsonrpc": "2.0", "id": 1, "method": method, "params": params}).json()
+def forward(method: str, params: Json, token: str | None = None, url: str = URLS[0]) -> Json:
+    """The response of a node, by default alice's, for a server that stands in front of it."""
+    headers = {"Authorization": f"Bearer {token}"} if token else {}
+    with httpx.Client(headers=headers, trust_env=False, verify=False, timeout=30) as http:
+        response: Json = http.post(url, json={"jsonrpc": "2.0", "id": 1, "method": method, "params": params}).json()
     del response["id"]
     return response
 

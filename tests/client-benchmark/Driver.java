@@ -69,7 +69,7 @@ final class Driver {
     private void append(Log log) {
         byte[] data = "x".repeat(size).getBytes(StandardCharsets.UTF_8);
         List<CompletableFuture<Appended>> appends = IntStream.rangeClosed(1, count)
-                .mapToObj(number -> log.append(Integer.toString(number), data))
+                .mapToObj(_ -> log.append(data))
                 .toList();
         appends.stream().map(CompletableFuture::join).forEach(done -> see(done.index(), Optional.of(done.id()), size));
     }
@@ -82,7 +82,7 @@ final class Driver {
 
     private void see(long index, Optional<String> id, int length) {
         seen++;
-        if (index != seen || !id.equals(Optional.of(Integer.toString(seen))) || length != size) {
+        if (index != seen || !id.orElse("").endsWith("-" + seen) || length != size) {
             throw new IllegalStateException(
                     "entry " + seen + " has the index " + index + ", the id " + id + " and " + length + " bytes");
         }

@@ -8,6 +8,7 @@ import (
 	"log"
 	"os"
 	"strconv"
+	"strings"
 	"time"
 
 	quorate "quorate.io/sdk/go"
@@ -26,7 +27,7 @@ func main() {
 	seen := 0
 	see := func(index int64, id string, length int) {
 		seen++
-		if index != int64(seen) || id != strconv.Itoa(seen) || length != size {
+		if index != int64(seen) || !strings.HasSuffix(id, "-"+strconv.Itoa(seen)) || length != size {
 			log.Fatalf("entry %d has the index %d, the id %s and %d bytes", seen, index, id, length)
 		}
 	}
@@ -41,7 +42,7 @@ func main() {
 		began = time.Now()
 		data, entries := bytes.Repeat([]byte("x"), size), make([]quorate.NewEntry, count)
 		for i := range entries {
-			entries[i] = quorate.NewEntry{ID: strconv.Itoa(i + 1), Data: data}
+			entries[i] = quorate.NewEntry{Data: data}
 		}
 		for _, outcome := range must(client.AppendAll(context.Background(), name, entries, nil)) {
 			see(outcome.Index, outcome.ID, size)

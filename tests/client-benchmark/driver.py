@@ -14,7 +14,7 @@ seen = 0
 def see(index: int | None, entry_id: str | None, length: int) -> None:
     global seen
     seen += 1
-    if (index, entry_id, length) != (seen, str(seen), size):
+    if (index, length) != (seen, size) or not (entry_id or "").endswith(f"-{seen}"):
         sys.exit(f"entry {seen} has the index {index}, the id {entry_id} and {length} bytes")
 
 
@@ -32,7 +32,7 @@ else:
     began = time.perf_counter()
     if action == "append":
         data = b"x" * size
-        for outcome in log.append_all((str(number), data) for number in range(1, count + 1)):
+        for outcome in log.append_all([data] * count):
             see(outcome.index, outcome.id, size)
     else:
         for entry in islice(log.follow(), count):

@@ -9,7 +9,7 @@ let seen = 0;
 
 function see(index: bigint | undefined, id: string | undefined, length: number): void {
   seen++;
-  if (index !== BigInt(seen) || id !== String(seen) || length !== size) {
+  if (index !== BigInt(seen) || !id?.endsWith(`-${seen}`) || length !== size) {
     throw new Error(`entry ${seen} has the index ${index}, the id ${id} and ${length} bytes`);
   }
 }
@@ -22,7 +22,7 @@ if (!client) {
   await verifyExport(genesis, createReadStream(source), { log, onEntry });
 } else if (action === "append") {
   const data = new TextEncoder().encode("x".repeat(size));
-  const entries = Array.from({ length: count }, (_, i) => ({ id: String(i + 1), data }));
+  const entries = Array.from({ length: count }, () => ({ data }));
   for (const { index, id } of await client.appendAll(log, entries)) see(index, id, size);
 } else {
   for await (const entry of client.followLog(log, { from: "oldest" })) {

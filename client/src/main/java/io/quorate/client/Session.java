@@ -25,7 +25,7 @@ final class Session {
 
     private final List<HttpEndpoint> endpoints;
     private final Map<HttpEndpoint, Long> lastFinalized = new ConcurrentHashMap<>();
-    private final Map<Screened, Long> lastPassed = new ConcurrentHashMap<>();
+    private final Map<String, Long> lastPassed = new ConcurrentHashMap<>();
     private final Map<HttpEndpoint, String> members = new ConcurrentHashMap<>();
     private final Map<Exception, URI> origins = Collections.synchronizedMap(new WeakHashMap<>());
     private final Set<HttpEndpoint> withoutBase64 = ConcurrentHashMap.newKeySet();
@@ -44,8 +44,6 @@ final class Session {
 
     /** The chain of the genesis against which the connection's reads are verified. */
     private Optional<ChainId> verifiedChain = Optional.empty();
-
-    private record Screened(HttpEndpoint node, JsonNode question) {}
 
     /** @param nanos a monotonic clock */
     Session(List<RpcConnection.Node> nodes, LongSupplier nanos) {
@@ -120,11 +118,11 @@ final class Session {
     /** Notes that a node has passed the screening with these parameters. */
     void passed(HttpEndpoint node, JsonNode question) {
         lastPassed.values().removeIf(time -> !isFresh(time));
-        lastPassed.put(new Screened(node, question), nanos.getAsLong());
+        lastPassed.put(node.url() + " " + question, nanos.getAsLong());
     }
 
     boolean hasJustPassed(HttpEndpoint node, JsonNode question) {
-        return isFresh(lastPassed.get(new Screened(node, question)));
+        return isFresh(lastPassed.get(node.url() + " " + question));
     }
 
     private boolean isFresh(@Nullable Long time) {

@@ -105,9 +105,10 @@ final class AppendProof {
         }
     }
 
-    /** In a conflict, the entry that has the id has other data. */
+    /** In a conflict, the entry that has the id has other data, which ciphertext does not show. */
     private boolean matches(LogEntry found, Claim claim) {
-        return found.member().equals(member)
+        return !found.isSealed()
+                && found.member().equals(member)
                 && claim.entry().isNamedLike(found)
                 && claim.entry().hasContentOf(found) == claim.outcome().index().isPresent();
     }

@@ -70,6 +70,12 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
             throw new IllegalArgumentException(
                     "read:LOG limits a token only together with read:LOG and append:LOG, because every other scope reads all logs: leave one of them out");
         }
+        if (targets(CALL_AS, scopes).anyMatch("log"::equals)
+                && Stream.concat(after(READ_LOG, scopes), targets(APPEND_AS, scopes))
+                        .anyMatch(Rights::isPrivate)) {
+            throw new IllegalArgumentException(
+                    "a token that names a private log appends only to the logs that it names, and call:log allows more: leave that out");
+        }
         if (writers(scopes).distinct().count() > 1) {
             throw new IllegalArgumentException("a token can write as only one instance: create a token for each");
         }

@@ -69,7 +69,7 @@ class MethodScopesTest extends TokenFixture {
         Set<String> writes = allowedMethods("service");
         assertThat(writes.containsAll(reads) && writes.removeAll(reads)).isTrue();
         assertThat(writes).containsExactly("kv.delete", "kv.put", "log.append", "log.appendBatch", "log.openProducer");
-        create("appender", "['append:a']");
+        create("appender", "['append:a','read']");
         Set<String> appends = allowedMethods("appender");
         assertThat(appends.containsAll(reads) && appends.removeAll(reads)).isTrue();
         assertThat(appends).containsExactly("log.append", "log.appendBatch", "log.openProducer");

@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 final class ExpiringEntries implements BurstLoad {
     private static final String LOG = "expiring";
 
-    /** A block lets at most 500 entries expire, and four clients then add no more than that. */
+    /** Four clients then add fewer entries than a block lets expire, in any version of the module. */
     private static final int BATCH = 100;
 
     private static final int CLIENTS = 4;

@@ -113,7 +113,8 @@ class VerifiedLogTest {
             byte[] last = entries.removeLast();
             change.accept(entries);
             entries.add(last);
-            return new Receipt.Entries(claim.entries(), List.of(), List.of(new Receipt.Run(entries, run.siblings())));
+            return new Receipt.Entries(
+                    claim.entries(), List.of(), List.of(new Receipt.Run(entries, run.siblings(), List.of())));
         });
     }
 

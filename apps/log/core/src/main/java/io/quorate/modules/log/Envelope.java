@@ -46,7 +46,7 @@ public final class Envelope {
                 : Optional.empty();
     }
 
-    /** @param digest empty for an entry without an id */
+    /** Builds a head. The digest is empty for an entry without an id. */
     public static byte[] headOf(long generation, byte[] salt, byte[] commitment, byte[] digest) {
         return ByteBuffer.allocate(DIGEST_AT + digest.length)
                 .put(VERSION)

@@ -120,6 +120,10 @@ class LogTokensTest extends TokenFixture {
         create("shop", "['read:+pay','write:shop']");
 
         assertThat(error("shop", "log.append", "['pai','x']")).isEqualTo(DENIED);
+        assertThat(create("caller", "['read:+pay','call:log']")
+                        .at("/error/message")
+                        .asString())
+                .contains("call:log allows more");
         assertThat(create("both", "['read:orders','submit']")
                         .at("/error/message")
                         .asString())

@@ -189,6 +189,7 @@ class PrivateLogMethodsTest extends HistoryFixture {
     void aSlipOrALagIsRefusedBeforeAnythingIsSigned() {
         begin(1, secret(1));
         rpc.result("log.share", "['+own',[],1000]");
+        rpc.result("log.append", "['plain','x']");
         int before = rpc.node.submitted().size();
 
         Map.of(
@@ -200,7 +201,7 @@ class PrivateLogMethodsTest extends HistoryFixture {
                         "SIMILAR_LOG",
                         "bob/+ordres",
                         "NO_SUCH_LOG",
-                        "+orders",
+                        "+plain",
                         "NO_SUCH_LOG")
                 .forEach((name, code) -> assertThat(rpc.error("log.append", "['" + name + "','planted']")
                                 .toString())

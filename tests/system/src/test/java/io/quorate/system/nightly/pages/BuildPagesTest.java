@@ -77,7 +77,7 @@ class BuildPagesTest {
         theCommandsOfAPagePrintWhatItShows("build/logs.md", directory);
 
         // The recipes append to the same log, and the first page shows its indexes.
-        Programs.require("age", "apt-get install age");
+
         theCommandsOfAPagePrintWhatItShows("build/recipes.md", directory);
 
         Programs.Ran ran = Shell.in(directory)
@@ -92,6 +92,7 @@ class BuildPagesTest {
             strings = {
                 "../apps/approvals/docs/release-gate.md",
                 "../apps/approvals/docs/policies.md",
+                "build/private-logs.md",
                 "build/verifying.md",
                 "build/client.md",
                 "build/store.md"

@@ -80,7 +80,7 @@ public final class LogLibrary implements ApplicationLibrary {
 
     @Override
     public Optional<String> logOfRow(String table, String key) {
-        if (table.equals(LogTables.IDS.toString())) {
+        if (table.equals(LogTables.IDS.toString()) || table.equals(LogTables.PRODUCERS.toString())) {
             String[] parts = key.split("/", 3);
             return Optional.of(LogNames.isShared(key) || parts.length < 3 ? parts[0] : Names.of(parts[0], parts[1]));
         }

@@ -21,6 +21,7 @@ import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.methods.RpcRegistry;
 import io.quorate.node.rpc.methods.SignedCalls;
+import io.quorate.protocol.port.ReadableState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +59,13 @@ record Appending(
             LogLookup logs, List<NewEntry> plain, Way way, int reseals) throws RpcException {
         rpc.calls().requireCurrent();
         logs.requireBatches();
-        PrivateLog log = logs.privateLog(rpc.node().blocks().state(), template.getLog());
+        ReadableState state = rpc.node().blocks().state();
+        // An envelope names the member that signs it, which is another than the node's if that has adopted it.
+        PrivateLog log = new PrivateLog(
+                logs.keys(),
+                state,
+                template.getLog(),
+                EarlierAppends.memberOf(state, signer).or(logs.names()::member));
         Batch sealed = template.toBuilder().setGeneration(log.generation()).build();
         return way.send(new Appending(rpc, caller, signer, sealed, true, Optional.of(log)), log.seal(plain))
                 .thenCompose(answer -> reseals > 0 && Steps.hasFailed(answer, LogFailuresV3.GENERATION_CHANGED)

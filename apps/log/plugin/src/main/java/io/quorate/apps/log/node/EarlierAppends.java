@@ -27,7 +27,6 @@ final class EarlierAppends {
     private final BlockStore blocks;
     private final String log;
 
-    /** Empty for a key that the chain would refuse. */
     private final Optional<String> member;
 
     /** Present for a private log, whose entries are then given as they are sent. */
@@ -37,7 +36,12 @@ final class EarlierAppends {
         this.sealer = sealer;
         this.blocks = blocks;
         this.log = log;
-        this.member = new Members(blocks.state())
+        this.member = memberOf(blocks.state(), signer);
+    }
+
+    /** Empty for a key that the chain would refuse. */
+    static Optional<String> memberOf(ReadableState state, Signer signer) {
+        return new Members(state)
                 .sender(signer.publicKey().address())
                 .active()
                 .map(key -> key.member().getName());

@@ -13,6 +13,7 @@ import io.quorate.node.config.ReaderKeySource;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -33,10 +34,7 @@ final class Keyring {
     private volatile Optional<ReaderSecret> loaded = Optional.empty();
 
     /** The eldest is dropped first. */
-    private final SequencedMap<SecretName, GenerationSecret> secrets = new LinkedHashMap<>();
-
-    /** Any owner can copy the check of another log, so it names no secret by itself. */
-    private record SecretName(String log, long generation, ByteString check) {}
+    private final SequencedMap<String, GenerationSecret> secrets = new LinkedHashMap<>();
 
     Keyring(Optional<ReaderKeySource> source) {
         this.source = source;
@@ -91,10 +89,9 @@ final class Keyring {
     /** The secret of a generation, if a wrap for a member gives it to this node. */
     Optional<GenerationSecret> secret(StateReader state, String log, long generation, String member)
             throws RpcException {
-        SecretName name = new SecretName(
-                log,
-                generation,
-                PrivacyTables.generation(state, log, generation).getCheck());
+        ByteString check = PrivacyTables.generation(state, log, generation).getCheck();
+        // Any owner can copy the check of another log, so it names no secret by itself.
+        String name = log + "/" + generation + "/" + HexFormat.of().formatHex(check.toByteArray());
         Optional<GenerationSecret> known = cached(name);
         List<StoredWrap> wraps = known.isPresent() ? List.of() : PrivacyTables.wraps(state, log, generation, member);
         if (wraps.isEmpty()) {
@@ -104,17 +101,17 @@ final class Keyring {
                 .flatMap(own -> wraps.stream()
                         .filter(wrap -> wrap.getKeyHash().equals(own.keyHash()))
                         .flatMap(wrap -> own.unwrap(log, generation, member, wrap.getSealed()).stream())
-                        .filter(secret -> secret.check().equals(name.check()))
+                        .filter(secret -> secret.check().equals(check))
                         .findFirst());
         found.ifPresent(secret -> remember(name, secret));
         return found;
     }
 
-    private synchronized Optional<GenerationSecret> cached(SecretName name) {
+    private synchronized Optional<GenerationSecret> cached(String name) {
         return Optional.ofNullable(secrets.get(name));
     }
 
-    private synchronized void remember(SecretName name, GenerationSecret secret) {
+    private synchronized void remember(String name, GenerationSecret secret) {
         secrets.put(name, secret);
         if (secrets.size() > MAX_SECRETS) {
             secrets.pollFirstEntry();

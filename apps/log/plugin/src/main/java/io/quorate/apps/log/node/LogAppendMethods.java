@@ -199,26 +199,25 @@ record LogAppendMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
         return new Appending(rpc, caller, signer, template, exists(template.getLog(), ifExists), Optional.empty());
     }
 
-    /** Refuses, before anything is signed, a name that differs from that of an existing log by the mark of privacy. */
+    /** Refuses, before anything is signed, the name of a private log that lacks its mark, or has that of a shared log. */
     private void requireNamed(Caller caller, String log) throws RpcException {
         ReadableState state = rpc.node().blocks().state();
         TableReader tables = new TableReader(state);
-        Optional<String> meant = LogNames.isShared(log)
-                ? logs.of(caller)
-                        .names()
-                        .member()
-                        .map(member -> LogNames.twin(Names.of(member, log.substring(1))))
-                        .filter(_ -> LogAccess.find(
-                                        LogLookup.settings(logs.module(state).orElseThrow())
-                                                .getSharedList(),
-                                        log)
-                                .isEmpty())
-                : Optional.of(LogNames.twin(log));
-        if (tables.get(LogTables.LOGS, log).isEmpty()
-                && meant.flatMap(other -> tables.get(LogTables.LOGS, other)).isPresent()) {
+        if (LogNames.isPrivate(log)
+                || tables.get(LogTables.LOGS, log).isPresent()
+                || LogAccess.find(LogLookup.settings(logs.requireModule(state)).getSharedList(), log)
+                        .isPresent()) {
+            return;
+        }
+        Optional<String> meant = (LogNames.isShared(log)
+                        ? logs.of(caller).names().member().map(member -> Names.of(member, log.substring(1)))
+                        : Optional.of(log))
+                .map(LogNames::twin)
+                .filter(twin -> tables.get(LogTables.LOGS, twin).isPresent());
+        if (meant.isPresent()) {
             throw SignedCalls.refused(
                     LogFailuresV3.TWIN.code(),
-                    "nothing was sent, because there is no log " + log + ": did you mean " + meant.orElseThrow() + "?");
+                    "nothing was sent, because there is no log " + log + ": did you mean " + meant.get() + "?");
         }
     }
 

@@ -378,7 +378,7 @@ class LogCommandsTest {
     private String losing(String method, String line) throws IOException {
         CommandResult result = through(line, (called, node) -> {
             byte[] answer = node.answer();
-            return called.equals(method) ? new byte[0] : answer;
+            return called.equals(method) && Json.read(answer).has("result") ? new byte[0] : answer;
         });
         assertThat(result.status()).as("%s", result).isOne();
         return result.err();
@@ -569,7 +569,7 @@ class LogCommandsTest {
 
         assertThat(run(1, "log append exact-eu x" + token)).contains("requires the scope append:alice/exact-eu");
         assertThat(run(1, "kv put exact-config x" + token)).contains("requires the scope write:INSTANCE");
-        assertThat(run(1, "log trim exact --before 2" + token)).contains("requires the scope admin");
+        assertThat(run(1, "log trim exact --before 2" + token)).contains("permission denied");
 
         String second = "token create exact2 --out DIR/exact2 --scope append:exact:";
         assertThat(run(2, second + "exact --prefix other")).contains("--prefix requires");

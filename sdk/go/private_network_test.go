@@ -32,6 +32,7 @@ func watchingProxy(t *testing.T, node Node) Node {
 			t.Errorf("the node of a member that is no reader got %.200s", body)
 		}
 		r.Body = io.NopCloser(bytes.NewReader(body))
+		r.Header["X-Forwarded-For"] = nil // or the caller would not be the local administrator
 		proxy.ServeHTTP(w, r)
 	}))}
 }

@@ -9,6 +9,14 @@ import org.bouncycastle.util.Arrays;
 /** HKDF with SHA-256 (RFC 5869). Thread-safe. */
 public final class Hkdf {
 
+    private static final ThreadLocal<KDF> HKDF = ThreadLocal.withInitial(() -> {
+        try {
+            return KDF.getInstance("HKDF-SHA256");
+        } catch (GeneralSecurityException e) {
+            throw unavailable(e);
+        }
+    });
+
     private Hkdf() {}
 
     /**
@@ -19,11 +27,15 @@ public final class Hkdf {
      */
     public static byte[] expand(byte[] key, int length, byte[]... info) {
         try {
-            return KDF.getInstance("HKDF-SHA256")
+            return HKDF.get()
                     .deriveData(HKDFParameterSpec.expandOnly(
                             new SecretKeySpec(key, "Generic"), Arrays.concatenate(info), length));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the Java platform has no HKDF-SHA256", e);
+            throw unavailable(e);
         }
+    }
+
+    private static IllegalStateException unavailable(GeneralSecurityException cause) {
+        return new IllegalStateException("the Java platform has no HKDF-SHA256", cause);
     }
 }

@@ -169,7 +169,9 @@ public final class LogBenchmark implements Callable<Integer> {
                             "of 100 entries with one key",
                             Map.of("log", LogLoad.LOG, "entryKey", "" + read, "limit", 100)))) {
                 long start = System.nanoTime();
-                load.call("chain.receipt", kind.getValue());
+                Map<String, Object> parameters = new TreeMap<>(kind.getValue());
+                parameters.put("consistency", "stale"); // a node that has just joined is still catching up
+                load.call("chain.receipt", parameters);
                 figures.add(kind.getKey(), 0, (System.nanoTime() - start) / 1e6);
             }
         }

@@ -1,7 +1,9 @@
 // log.md, Producers.
 import { randomBytes } from "@noble/hashes/utils.js";
 import { requireText } from "../arguments.js";
-import { wellFormed } from "../errors.js";
+import { equal } from "../bytes.js";
+import { check, wellFormed } from "../errors.js";
+import { ProducerSchema } from "../gen/quorate/log_v3_pb.js";
 import { requireLogName } from "../receipt/range.js";
 import { openObject, text, uint63 } from "../shape.js";
 import { BatchAppender } from "./batch-appender.js";
@@ -11,8 +13,7 @@ import { IncompleteAppendError, outcomesOf, type AppendOutcome } from "./log-app
 import { checkNumbered, type Checked, type NumberedEntry } from "./new-entry.js";
 import type { Nodes } from "./nodes.js";
 import type { AppendAllOptions, OpenProducerOptions } from "./options.js";
-import { proveOpened } from "./producer-proof.js";
-import { trustOf } from "./proving.js";
+import { proveRow, trustOf } from "./proving.js";
 
 type Options = Omit<AppendAllOptions, "member" | "verify">;
 
@@ -29,7 +30,7 @@ export interface NamedProducer {
   appendAll(entries: Iterable<NumberedEntry>, options?: Options): Promise<AppendOutcome[]>;
 }
 
-const result = openObject({ member: text, lastSequence: uint63, height: uint63, txId: text });
+const result = openObject({ member: text, lastSequence: uint63, height: uint63 });
 
 export async function openProducer(
   nodes: Nodes,
@@ -49,7 +50,14 @@ export async function openProducer(
   const opened = await withFailover(nodes, call);
   const member = options.member ?? opened.member;
   if (trust) {
-    await proveOpened(nodes, { ...opened, log, name, session, member }, { ...trust, minHeight: opened.height, signal });
+    const row = { table: "log/producers", key: `${log}/${member}/${name}` };
+    const { entry } = await proveRow(nodes, row, ProducerSchema, { ...trust, minHeight: opened.height, signal });
+    check(
+      "claim",
+      entry && equal(entry.session, session),
+      `the producer ${name} has another session: another process may have opened it`,
+    );
+    check("claim", entry.last === opened.lastSequence, `the node states a false last number of ${name}`);
   }
   const producer = { name, session, member, last: opened.lastSequence };
   let lastGiven = producer.last;

@@ -679,6 +679,6 @@ class ReceiptVerifierTest {
         refused(VERIFIER.verify(wrong, Optional.of(trustedBlock(1))), Check.CERTIFICATE);
         assertThat(Stream.of(Check.values()).map(Check::id))
                 .startsWith("form", "chain", "start", "order", "certificate", "set", "quorum", "trust", "signatures")
-                .endsWith("name", "proof", "parts", "links", "content", "seal");
+                .endsWith("name", "proof", "parts", "links", "opening", "content", "seal");
     }
 }

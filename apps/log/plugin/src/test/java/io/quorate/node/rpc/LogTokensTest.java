@@ -79,6 +79,7 @@ class LogTokensTest extends TokenFixture {
                         "log.locate ['LOG',1]",
                         "chain.receipt {'log':'LOG'}",
                         "chain.receipt {'table':'log/logs','key':'alice/LOG'}",
+                        "chain.receipt {'table':'log/producers','key':'alice/LOG/alice/p'}",
                         "chain.receipt {'table':'log/ids','key':'alice/LOG/alice/i'}",
                         "chain.receipt {'tx':'" + transaction + "','content':true}")
                 .map(line -> line.replace("LOG", log).split(" "))

@@ -9,7 +9,8 @@ imagePullSecrets: []
 genesis: ""
 
 # Required. The name of an existing Secret with the entry passphrase, and with the encrypted keys node.json,
-# operator.json and consensus.json. A validator with a signer needs no consensus.json.
+# operator.json, consensus.json and, for private logs, reader.json.
+# A validator with a signer needs no consensus.json.
 keysSecret: ""
 
 # The node's settings, with the names that they have in node.toml. The chart itself sets the paths and the ports.

@@ -7,7 +7,7 @@ set -eu
 umask 077
 mkdir -p "$2"
 cd "$2"
-for key in node.json operator.json consensus.json; do
+for key in node.json operator.json consensus.json reader.json; do
   [ -e "$1/$key" ] || continue
   checksum=$(sha256sum <"$1/$key")
   if cmp -s "$1/$key" "$key"; then

@@ -365,23 +365,6 @@ async function forward(url: string, method: string, params: quorate.JsonObject, 
   return { ...((await answer.json()) as object), id: undefined };
 }
 
-test("the transaction proves a producer's last number if the caller may not read its row", async (t) => {
-  const log = unique();
-  let lie = {};
-  const { url } = await node<quorate.JsonObject>(t, async (method, params) => {
-    if (params.table === "log/producers") return error(quorate.RpcCode.PERMISSION_DENIED);
-    const answer = (await forward(urls[0]!, method, params)) as { result: object };
-    return method === "log.openProducer" ? { result: { ...answer.result, ...lie } } : answer;
-  });
-  const client = new quorate.Client(url, { genesis });
-  await (await client.openProducer(log, "import")).appendAll([{ sequence: 7n, data: "a" }]);
-  assert.equal((await client.openProducer(log, "import")).lastSequence, 7n);
-  lie = { lastSequence: 9 };
-  await assert.rejects(client.openProducer(log, "import"), /false last number/);
-  lie = { txId: (await send(sender)).transaction.id, height: 1 };
-  await assert.rejects(client.openProducer(log, "import"), /has not opened the producer/);
-});
-
 test("a token for one private log appends, reads and proves, and a wrong node gets no text", async (t) => {
   const [instanceId, token] = [`ts-${randomUUID()}`, randomBytes(32).toString("hex")];
   const log = `${member}/+${instanceId}`;

@@ -181,7 +181,7 @@ class CeremonyTest {
     void theOwnerKeyIsNotAmongTheNodesKeys() {
         Keystore keystore = Keystore.open(directory.resolve("a/keystore"));
 
-        assertThat(keystore.list()).containsExactly("consensus", "node", "operator");
+        assertThat(keystore.list()).containsExactly("consensus", "node", "operator", "reader");
         assertThat(MemberFiles.keys(file("a"), Role.OPERATOR))
                 .containsExactly(keystore.describe("operator").orElseThrow().publicKey());
         assertThat(fail(memberNew("c", "inside").replace("inside-owner", "inside/keystore")))

@@ -84,7 +84,7 @@ class TestnetTest {
                     .containsExactly(keys.operator().publicKey());
             assertThat(MemberFiles.keys(file, Role.NODE))
                     .containsExactly(keys.node().publicKey());
-            assertThat(keys.keystore().list()).containsExactly("consensus", "node", "operator");
+            assertThat(keys.keystore().list()).containsExactly("consensus", "node", "operator", "reader");
             Path owner = net().resolve("owners").resolve(member.name());
             assertThat(config.identity().owners())
                     .containsExactly(member.account())

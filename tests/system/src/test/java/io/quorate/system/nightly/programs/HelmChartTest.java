@@ -125,7 +125,7 @@ class HelmChartTest {
             Files.copy(
                     member.resolve("passphrase"),
                     Files.createDirectories(secret).resolve("passphrase"));
-            for (String key : List.of("node.json", "operator.json", "consensus.json")) {
+            for (String key : List.of("node.json", "operator.json", "consensus.json", "reader.json")) {
                 Files.copy(member.resolve("data/keystore").resolve(key), secret.resolve(key));
             }
         }

@@ -9,7 +9,7 @@ import * as quorate from "@quorate/client";
 import { Choice, kv, quorum, type Operation, type SchemeName, type Signer } from "@quorate/client";
 import { InstanceSchema } from "@quorate/client/proto/members";
 import { register } from "../examples/register.js";
-import { error, node, serve } from "./servers.js";
+import { node, serve } from "./servers.js";
 import { env } from "./support.js";
 
 const urls = env("QUORATE_RPC").split(",");

@@ -33,7 +33,7 @@ final class VectorFiles {
     }
 
     void genesis(String name, JsonNode file) {
-        if (chains.put("genesis/" + name + ".json", file) == null) {
+        if (chains.putIfAbsent("genesis/" + name + ".json", file) == null) {
             Genesis genesis = GenesisFormat.parse(file.toString().getBytes(UTF_8), name);
             add("chains", name)
                     .put("canonical", new String(GenesisFormat.canonical(genesis), UTF_8))

@@ -35,7 +35,7 @@ class EveryCommandTest {
                     + "|receipt|reject|replay|request|simulate|status|verify|vote|withdraw"
                     + "|approval( (cancel|list|prune|show))?|decision( (commit|list|open|reveal|show))?|genesis( show)?"
                     + "|instance( (register|revoke))?|key( (backup|export|generate|import|inspect|list|protection( (ex|im)port)?|rotate))?"
-                    + "|kv( (delete|get|list|put|watch))?|log( (append|export|follow|list|read|show|trim))?"
+                    + "|kv( (delete|get|list|put|watch))?|log( (append|export|follow|key|list|read|show|trim))?"
                     + "|member( (adopt|list|new|new-node|prove-key|show|sign))?|peers( (add|bans|unban))?"
                     + "|policy( (amend|create|lift|revoke|show))?|profile( (list|remove|set|show))?|proposal( (list|parameters|show))?"
                     + "|restart|signer( (lower-floor|new-key|prove|recover|run|show))?"

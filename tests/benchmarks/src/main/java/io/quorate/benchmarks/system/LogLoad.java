@@ -9,6 +9,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -65,8 +66,13 @@ final class LogLoad implements AutoCloseable {
             }
             String answer = post(
                     "log.appendBatch",
-                    "{\"log\":\"%s\",\"producer\":\"%s\",\"previous\":%d,\"entries\":[%s]}"
-                            .formatted(LOG, producer, previous + done, entries));
+                    String.format(
+                            Locale.ROOT,
+                            "{\"log\":\"%s\",\"producer\":\"%s\",\"previous\":%d,\"entries\":[%s]}",
+                            LOG,
+                            producer,
+                            previous + done,
+                            entries));
             int placed = answer.split("\"index\"", -1).length - 1;
             if (placed == 0) {
                 if (!answer.contains("retry") && !answer.contains("txId")) {

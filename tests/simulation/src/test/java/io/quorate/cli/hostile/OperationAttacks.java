@@ -35,6 +35,9 @@ import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.log.BatchCalls;
 import io.quorate.modules.log.LogCalls;
+import io.quorate.modules.log.LogNames;
+import io.quorate.modules.log.PrivacyCalls;
+import io.quorate.modules.log.PrivacyTables;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Person;
@@ -50,6 +53,7 @@ import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Transaction;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -456,6 +460,7 @@ final class OperationAttacks {
                 attacks.on("log.v3.Call.open_producer"),
                 operator,
                 () -> List.of(BatchCalls.openProducer(newName(), "p", ByteString.copyFrom(new byte[16]))));
+        addPrivateLogs(attacks);
         // The chain has no attested log, so these fail. The first kind takes the member's lane, and must still be paid.
         add(
                 attacks.on("log.v3.Call.attest"),
@@ -465,6 +470,50 @@ final class OperationAttacks {
                 attacks.on("log.v3.Call.attest_again"),
                 operator,
                 () -> List.of(LogCalls.attest("@shared", 1, Hash.ZERO, 0, false)));
+    }
+
+    /** The chain checks only the lengths of keys and wraps. */
+    private void addPrivateLogs(Attacks attacks) {
+        add(
+                attacks.on("log.v3.Call.publish_key"),
+                operator,
+                () -> List.of(PrivacyCalls.publishKey(newReaderKey(), true)));
+        add(
+                attacks.on("log.v3.Call.request_keys"),
+                operator,
+                () -> List.of(PrivacyCalls.requestKeys(Collections.nCopies(PrivacyCalls.MAX_READERS, member))));
+        add(attacks.on("log.v3.Call.share_private"), operator, () -> privateLog(0));
+        // Each further key makes the row of the generation's wraps longer.
+        add(attacks.on("log.v3.Call.grant"), operator, () -> privateLog(8));
+    }
+
+    private List<Operation> privateLog(int grants) {
+        String log = LogNames.twin(newName());
+        List<Operation> calls = new ArrayList<>();
+        for (int number = 0; number <= grants; number++) {
+            ByteString key = newReaderKey();
+            LogV3Proto.Wrap wrap = LogV3Proto.Wrap.newBuilder()
+                    .setGeneration(1)
+                    .setReader(LogV3Proto.Reader.newBuilder().setMember(member).setKeyHash(PrivacyTables.hashOf(key)))
+                    .setSealed(ByteString.copyFrom(new byte[1_168]))
+                    .build();
+            calls.add(PrivacyCalls.publishKey(key, true));
+            calls.add(
+                    number > 0
+                            ? PrivacyCalls.grant(log, List.of(wrap))
+                            : PrivacyCalls.share(LogV3Proto.SharePrivate.newBuilder()
+                                    .setTerms(LogCalls.terms(log, List.of(), Duration.ofMillis(1), true))
+                                    .setGeneration(1)
+                                    .setCheck(ByteString.copyFrom(new byte[Hash.SIZE]))
+                                    .addWraps(wrap)
+                                    .build()));
+        }
+        return calls;
+    }
+
+    private ByteString newReaderKey() {
+        return ByteString.copyFrom(
+                ByteBuffer.allocate(1_216).putLong(attacker.nextNumber()).array());
     }
 
     private static Operation append(String log, String id, int bytes) {

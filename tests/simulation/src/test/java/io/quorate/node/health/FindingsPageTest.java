@@ -26,7 +26,12 @@ class FindingsPageTest {
                 .toList();
 
         Map<String, FindingCode> codes = new TreeMap<>(Map.of(
-                ApprovalMetrics.FINDING, FindingCode.APPLICATION, LogMetricsFixture.FINDING, FindingCode.APPLICATION));
+                ApprovalMetrics.FINDING,
+                FindingCode.APPLICATION,
+                LogMetricsFixture.FINDING,
+                FindingCode.APPLICATION,
+                LogMetricsFixture.KEY_FINDING,
+                FindingCode.APPLICATION));
         FindingCode.ofPlatform().forEach(code -> codes.put(code.label(), code));
         List<String> existing = new ArrayList<>();
         codes.forEach((label, code) -> existing.add(label + "|" + code.level() + "|"

@@ -208,6 +208,12 @@ class AllMethodsTest extends LedgerRpcFixture {
         check.apply("log.share", "['own', [], 1000, true]");
         check.apply("log.get", "['own']");
         check.apply("log.openProducer", "['own', 'p', '" + "00".repeat(16) + "']");
+        check.apply("log.publishKey", "[]");
+        check.apply("log.share", "['+secret', [], 1000]");
+        check.apply("log.append", "['+secret', 'x']");
+        check.apply("log.get", "['+secret']");
+        check.apply("log.read", "{'log':'+secret','disclose':false}");
+        check.apply("log.grant", "['+secret', 'alice']");
         restartWithAnAttestedLog();
         check.apply("log.append", "['@m', 'x']");
         check.apply("log.attest", "['@m', 1, '" + "00".repeat(32) + "']");

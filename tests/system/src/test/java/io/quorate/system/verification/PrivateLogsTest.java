@@ -38,7 +38,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * build/private-logs.md, on a chain of four organisations with secret keys and tokens. The first two keep the logs, and the fourth is never a reader. After
+ * build/privacy.md, on a chain of four organisations with secret keys and tokens. The first two keep the logs, and the fourth is never a reader. After
  * all tests, it must have none of the planted texts.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -92,7 +92,7 @@ class BuildPagesTest {
             strings = {
                 "../apps/approvals/docs/release-gate.md",
                 "../apps/approvals/docs/policies.md",
-                "build/private-logs.md",
+                "build/privacy.md",
                 "build/verifying.md",
                 "build/client.md",
                 "build/store.md"

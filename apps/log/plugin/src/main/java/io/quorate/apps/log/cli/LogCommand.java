@@ -12,6 +12,7 @@ import io.quorate.cli.options.CommandGroup;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
+import io.quorate.cli.rpc.ExpectedChain;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
@@ -184,7 +185,8 @@ record LogCommand(Terminal terminal) implements CommandGroup {
                             description =
                                     "Publish this node's key in place of one that is lost or stolen. It decrypts nothing until a reader grants it.")
                     boolean replace,
-            @Mixin ClientOptions node)
+            @Mixin ClientOptions node,
+            @Mixin ExpectedChain chain)
             throws InterruptedException {
         PublishedKey key =
                 node.client().call("log.publishKey", Json.object().put("replace", replace), PublishedKey.class);

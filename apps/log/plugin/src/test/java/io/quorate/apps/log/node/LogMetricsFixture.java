@@ -5,6 +5,7 @@ import io.quorate.node.metrics.NodeMetrics;
 /** Registers the metrics of logs without a node. */
 public final class LogMetricsFixture {
     public static final String FINDING = DivergenceFindings.LABEL;
+    public static final String KEY_FINDING = KeyPublisher.LABEL;
 
     private LogMetricsFixture() {}
 

@@ -136,8 +136,6 @@ final class BatchRules {
         if (sharedLog.isEmpty()) {
             if (LogNames.isPrivate(log)) {
                 PrivacyRules.requireGeneration(context, log, batch.getGeneration());
-            } else if (row.isEmpty()) {
-                PrivacyRules.requireNoTwin(context, log);
             }
             terms = LogTerms.requireWriter(context, log);
             if (batch.hasIfRevision() && batch.getIfRevision() != terms.getRevision()) {

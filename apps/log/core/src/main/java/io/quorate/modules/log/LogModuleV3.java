@@ -93,10 +93,15 @@ public final class LogModuleV3 implements ChainModule<Settings, Call, Result, Qu
         BatchCalls.check(call);
     }
 
-    /** A failed transaction is stored too, so plain text that was meant for a private log must not get into a block. */
+    /** A rule of execution would come too late for plain text that was meant for a private log, because a failed transaction is stored too. */
     @Override
     public void admit(StateReader state, BlockTime time, List<Call> calls) {
-        calls.forEach(call -> BatchCalls.appendedLog(call).ifPresent(log -> PrivacyRules.requireNoTwin(state, log)));
+        calls.stream()
+                .flatMap(call ->
+                        call.hasShare() ? Stream.of(call.getShare().getLog()) : BatchCalls.appendedLog(call).stream())
+                .filter(log -> !LogNames.isShared(log) && !LogNames.isPrivate(log))
+                .distinct()
+                .forEach(log -> PrivacyRules.requireNoTwin(state, log));
     }
 
     @Override
@@ -115,10 +120,7 @@ public final class LogModuleV3 implements ChainModule<Settings, Call, Result, Qu
                 Result.newBuilder().setTrimmed(trim(context, call.getTrim())).build();
             case ATTEST -> attested(AttestRules.execute(context, call.getAttest(), true));
             case ATTEST_AGAIN -> attested(AttestRules.execute(context, call.getAttestAgain(), false));
-            case SHARE -> {
-                PrivacyRules.requireNoTwin(context, call.getShare().getLog());
-                yield shared(ShareRules.execute(context, call.getShare(), false));
-            }
+            case SHARE -> shared(ShareRules.execute(context, call.getShare(), false));
             case SHARE_PRIVATE -> shared(PrivacyRules.share(context, call.getSharePrivate()));
             case GRANT -> stored(PrivacyRules.grant(context, call.getGrant()));
             case REQUEST_KEYS -> stored(PrivacyRules.requestKeys(context, call.getRequestKeys()));

@@ -17,7 +17,7 @@ public final class LogNames {
         return Names.local(log).startsWith(PRIVATE_MARK);
     }
 
-    /** The full name of an own log that differs from this one only by the mark of privacy. At most one of the two exists. */
+    /** The full name of an own log that differs from this one only by the mark of privacy.  */
     public static String twin(String log) {
         String name = Names.local(log);
         return Names.of(Names.member(log).orElseThrow(), isPrivate(log) ? name.substring(1) : PRIVATE_MARK + name);

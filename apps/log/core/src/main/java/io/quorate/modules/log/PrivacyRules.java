@@ -17,19 +17,17 @@ import java.util.List;
 import java.util.Optional;
 
 /** private-logs.md, Calls. The chain never decrypts, so it cannot tell whether a wrap or an envelope opens. */
-public final class PrivacyRules {
+final class PrivacyRules {
 
     private PrivacyRules() {}
 
     /**
-     * Requires that an own log exists, or else that no other has its name but for the mark of privacy.
+     * Requires that no log has the name of an own log but for the mark of privacy.
      *
      * @throws io.quorate.chain.module.RejectedException otherwise
      */
-    public static void requireNoTwin(StateReader state, String log) {
-        if (!LogNames.isShared(log)
-                && state.get(LogTables.LOGS, log).isEmpty()
-                && state.get(LogTables.LOGS, LogNames.twin(log)).isPresent()) {
+    static void requireNoTwin(StateReader state, String log) {
+        if (state.get(LogTables.LOGS, LogNames.twin(log)).isPresent()) {
             throw LogFailuresV3.TWIN.reject(LogNames.twin(log));
         }
     }
@@ -50,7 +48,9 @@ public final class PrivacyRules {
     static long share(CallContext context, SharePrivate share) {
         String log = share.getTerms().getLog();
         boolean begins = share.getWrapsCount() > 0;
-        requireNoTwin(context, log);
+        if (context.get(LogTables.LOGS, log).isEmpty()) {
+            requireNoTwin(context, log);
+        }
         long revision = ShareRules.execute(context, share.getTerms(), begins);
         Privacy privacy = context.getOrDefault(PrivacyTables.PRIVACY, log);
         if (share.getGeneration() != privacy.getGeneration() + (begins ? 1 : 0)) {

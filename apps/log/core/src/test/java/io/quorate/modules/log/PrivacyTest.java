@@ -106,15 +106,19 @@ class PrivacyTest extends Version3Chain {
     }
 
     @Test
-    void onlyOneOfTwoNamesThatDifferByTheMarkExists() {
+    void aNameThatDiffersFromAnotherOnlyByTheMarkIsRefused() {
         succeed(ANNA, batch("anna/plain", List.of(entry("x").build())));
 
         fails(ANNA, share("anna/+plain", 1, List.of(), "anna"), LogFailuresV3.TWIN);
-        fails(ANNA, batch(entry("x")), LogFailuresV3.TWIN);
-        fails(ANNA, LogCalls.share(LOG, List.of(), DAY, false), LogFailuresV3.TWIN);
-        Call slip = Call.newBuilder().setAppend(Append.newBuilder().setLog(LOG)).build();
-        assertThatExceptionOfType(RejectedException.class)
-                .isThrownBy(() -> new LogModuleV3().admit(new TableReader(chain.state()), chain.time(), List.of(slip)));
+
+        for (Operation slip : List.of(batch(entry("x")), LogCalls.share(LOG, List.of(), DAY, false))) {
+            Call call = Encoding.decode(
+                    LogModuleV3.SCHEMA.call(),
+                    Operation.envelope(slip.encode()).getCall().toByteArray());
+            assertThatExceptionOfType(RejectedException.class)
+                    .isThrownBy(
+                            () -> new LogModuleV3().admit(new TableReader(chain.state()), chain.time(), List.of(call)));
+        }
     }
 
     @Test

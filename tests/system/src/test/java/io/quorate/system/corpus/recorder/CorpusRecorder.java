@@ -20,6 +20,7 @@ final class CorpusRecorder {
             Map.entry("later-log-calls", LogTermsScript::recordRefusals),
             Map.entry("log-terms", LogTermsScript::record),
             Map.entry("log-batches", LogBatchesScript::record),
+            Map.entry("private-logs", PrivateLogsScript::record),
             Map.entry("jars", JarsScript::record),
             Map.entry("text", JarsScript::recordText));
 

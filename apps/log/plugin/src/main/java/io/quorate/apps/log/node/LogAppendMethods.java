@@ -203,10 +203,7 @@ record LogAppendMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
     private void requireNamed(Caller caller, String log) throws RpcException {
         ReadableState state = rpc.node().blocks().state();
         TableReader tables = new TableReader(state);
-        if (LogNames.isPrivate(log)
-                || tables.get(LogTables.LOGS, log).isPresent()
-                || LogAccess.find(LogLookup.settings(logs.requireModule(state)).getSharedList(), log)
-                        .isPresent()) {
+        if (LogNames.isPrivate(log)) {
             return;
         }
         Optional<String> meant = (LogNames.isShared(log)
@@ -214,7 +211,9 @@ record LogAppendMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
                         : Optional.of(log))
                 .map(LogNames::twin)
                 .filter(twin -> tables.get(LogTables.LOGS, twin).isPresent());
-        if (meant.isPresent()) {
+        if (meant.isPresent()
+                && LogAccess.find(LogLookup.settings(logs.requireModule(state)).getSharedList(), log)
+                        .isEmpty()) {
             throw SignedCalls.refused(
                     LogFailuresV3.TWIN.code(),
                     "nothing was sent, because there is no log " + log + ": did you mean " + meant.get() + "?");

@@ -95,23 +95,23 @@ export function prove<T extends { block: Header }>(
 
 /**
  * Proves that a transaction has succeeded.
- * @param read - gets its calls with their results, and refuses the receipt if the expected ones are not among them
+ * @param requireCalls - gets its calls with their results, and refuses the receipt if the expected ones are not among them
  */
-export async function proveExecution<T>(
+export async function proveExecution(
   nodes: Nodes,
   txId: string,
   options: Trust & ReceiptOptions,
-  read: (calls: (Operation & { result?: Uint8Array })[]) => T,
-  requireRecent?: ReturnType<typeof recencyCheck>,
-): Promise<T> {
+  requireCalls: (calls: (Operation & { result?: Uint8Array })[]) => void,
+  requireRecent: ReturnType<typeof recencyCheck>,
+): Promise<void> {
   check("claim", /^[0-9a-f]{64}$/.test(txId), "the node names no transaction");
   const verify = (receipt: Uint8Array) => {
     const proven = verifyTransactionContent(options.genesis, receipt, { id: txId }, options.pin);
     check("claim", proven.status === "succeeded", "the transaction has failed");
-    const calls = proven.operations.map((operation, i) => ({ ...operation, result: proven.results[i]?.result }));
-    return { block: proven.block, value: read(calls) };
+    requireCalls(proven.operations.map((operation, i) => ({ ...operation, result: proven.results[i]?.result })));
+    return proven;
   };
-  return (await prove(nodes, { tx: txId, content: true }, options, verify, requireRecent)).value;
+  await prove(nodes, { tx: txId, content: true }, options, verify, requireRecent);
 }
 
 /** Whether version 3 of the module has appended this entry, whose id then has no row that a receipt could show. */

@@ -60,10 +60,13 @@ public class TableStore extends TableReader implements SideStore {
     }
 
     private StateKey writableKey(Table<?> table, String key) {
-        if (!owner.tables().contains(table)) {
-            throw new IllegalArgumentException(
-                    "module " + owner.name() + " cannot write " + table + ": its schema does not list this table");
+        for (Table<?> listed : owner.tables()) {
+            // The names spare most comparisons of whole tables, which include their messages.
+            if (listed.name().equals(table.name()) && listed.equals(table)) {
+                return TableKeys.of(table, key);
+            }
         }
-        return TableKeys.of(table, key);
+        throw new IllegalArgumentException(
+                "module " + owner.name() + " cannot write " + table + ": its schema does not list this table");
     }
 }

@@ -5,8 +5,6 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -46,21 +44,19 @@ final class Backoff {
         long grown = (long) (BASE_DELTAS * StrictMath.pow(GROWTH, viewsSinceFinality - (double) VIEWS_BEFORE_GROWTH));
         return Math.max(
                 Math.min(BASE_DELTAS << doublings, longestDeltas(epoch)),
-                Math.min(
-                        grown,
-                        ConsensusConfig.USUAL_TIMER_LIMIT.dividedBy(
-                                epoch.parameters().delta())));
+                Math.min(grown, inDeltas(epoch, ConsensusConfig.USUAL_TIMER_LIMIT.toNanos())));
     }
 
     /** Byzantine leaders that could fill an epoch with their views might lead every view (guarantees.md, Fault tolerance). */
     private static long longestDeltas(EpochState epoch) {
-        Duration fitting = epoch.parameters()
-                .epochDuration()
-                .multipliedBy(2)
-                .dividedBy(epoch.set().size());
-        Duration longest =
-                Collections.max(List.of(ConsensusConfig.USUAL_TIMER_LIMIT, Collections.min(List.of(fitting, LONGEST))));
-        return longest.dividedBy(epoch.parameters().delta());
+        long fitting =
+                2 * epoch.parameters().epochDuration().toNanos() / epoch.set().size();
+        return inDeltas(epoch, Math.clamp(fitting, ConsensusConfig.USUAL_TIMER_LIMIT.toNanos(), LONGEST.toNanos()));
+    }
+
+    /** Duration divides with BigDecimal, which is too slow for what runs several times in each view. */
+    private static long inDeltas(EpochState epoch, long nanos) {
+        return nanos / epoch.parameters().delta().toNanos();
     }
 
     /** Notes that a view of the current epoch is lost. */

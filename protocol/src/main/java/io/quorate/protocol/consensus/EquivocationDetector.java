@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Finds votes and certificates that contradict each other, and reports them as evidence. It covers the views of the
@@ -121,12 +120,14 @@ final class EquivocationDetector {
      */
     Optional<Evidence> onCertified(EpochState epoch, ViewState state, Certificate certificate) {
         // validators.md, Faults: everybody who signed two contradicting certificates is guilty of collusion.
-        Optional<Evidence> proven = Stream.of(VoteKind.values())
-                .flatMap(kind -> state.certificate(kind).stream())
-                .flatMap(held -> Evidence.of(held, certificate).stream())
-                .findFirst();
-        proven.ifPresent(evidence -> report(epoch, state, evidence));
-        return proven;
+        for (VoteKind kind : VoteKind.values()) {
+            Optional<Evidence> proven = state.certificate(kind).flatMap(held -> Evidence.of(held, certificate));
+            if (proven.isPresent()) {
+                report(epoch, state, proven.get());
+                return proven;
+            }
+        }
+        return Optional.empty();
     }
 
     private void compare(EpochState epoch, Vote vote) {

@@ -61,7 +61,7 @@ final class Pacemaker {
         if (context.ports().filter().decide(Heuristic.IDLE, isPending)) {
             startEarly();
         } else if (hasTransactions(inFlight)) {
-            effects.arm(new Timer.FinalityOverdue(epoch.round()), delta().multipliedBy(2));
+            effects.arm(new Timer.FinalityOverdue(epoch.round()), delta().plus(delta()));
         }
     }
 
@@ -110,7 +110,7 @@ final class Pacemaker {
     }
 
     Duration viewTimer() {
-        return delta().multipliedBy(deltas());
+        return Duration.ofNanos(delta().toNanos() * deltas());
     }
 
     /** Returns whether less than half of the timer has passed. This asks the clock, because a long step delays the count. */

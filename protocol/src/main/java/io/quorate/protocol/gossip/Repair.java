@@ -104,7 +104,7 @@ public final class Repair {
     public void endStep(Duration delta) {
         if (!armed && hasWork()) {
             armed = true;
-            timers.arm(new Timer.Repair(), delta.dividedBy(TICKS_PER_DELTA));
+            timers.arm(new Timer.Repair(), Duration.ofNanos(delta.toNanos() / TICKS_PER_DELTA));
         }
     }
 

@@ -63,6 +63,10 @@ public record Certificate(VoteSubject subject, Signers signers, List<Signature> 
 
     /** Length of all signatures together, in bytes. */
     public int signatureBytes() {
-        return signatures.stream().mapToInt(Signature::length).sum();
+        int bytes = 0;
+        for (Signature signature : signatures) {
+            bytes += signature.length();
+        }
+        return bytes;
     }
 }

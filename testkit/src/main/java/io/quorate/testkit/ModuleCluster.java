@@ -44,7 +44,8 @@ import org.junit.jupiter.api.DynamicTest;
  * registers it before its first transaction.
  *
  * <p>A run fails if two executions of a block differ, the module throws an unexpected exception, an invariant of the
- * module or of consensus does not hold, or no transaction of the workload succeeds. Immutable.
+ * module or of consensus does not hold, or no transaction of the workload succeeds. A cluster is immutable, and
+ * runs one version of the module.
  */
 public final class ModuleCluster {
     private static final long VIEWS = 100;
@@ -61,6 +62,7 @@ public final class ModuleCluster {
      * What happened in a run.
      *
      * @param outcomes the number of the workload's transactions by their failure code, or {@code OK}
+     * @param blocks the height that the chain reached
      * @param byzantine the number of Byzantine validators
      * @param crashes how often a node stopped
      * @param restores how often a node was restored from a snapshot
@@ -86,7 +88,7 @@ public final class ModuleCluster {
                 module, module.schema().spec(settings), new RandomCalls(List.of(module.schema())), state -> {});
     }
 
-    /** The same with these calls. */
+    /** The same with this workload in place of the previous one. */
     public ModuleCluster workload(ModuleWorkload calls) {
         return new ModuleCluster(module, spec, calls, invariant);
     }

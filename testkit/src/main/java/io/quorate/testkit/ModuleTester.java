@@ -38,6 +38,9 @@ import java.util.stream.Stream;
  * for its first operator key, the name of an {@linkplain #addOperatorKey added operator key}, or the full name of a
  * {@linkplain #registerInstance registered instance}. The chain refuses a transaction of an unknown or revoked key, or
  * of an expelled member, before any module sees it, and the test then fails. Not thread-safe.
+ *
+ * <p>Transactions go directly into blocks, so {@link ChainModule#admit} cannot refuse them. To test that method, call
+ * it with {@link #state} and {@link #time}.
  */
 public final class ModuleTester<C extends Message, R extends Message, Q extends Message> {
     private final ModuleSchema<?, C, R, Q> schema;
@@ -50,14 +53,14 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
         this.members = members;
     }
 
-    /** Starts a chain of these members, each with a stake of 100, with the module's default settings. */
+    /** Starts a chain of these members, each a validator with a stake of 100, with the module's default settings. */
     public static <S extends Message, C extends Message, R extends Message, Q extends Message> ModuleTester<C, R, Q> of(
             ChainModule<S, C, R, Q> module, String... members) {
         return of(module, module.schema().settings(), members);
     }
 
     /**
-     * Starts a chain of these members, each with a stake of 100, with these settings.
+     * Starts a chain of these members, each a validator with a stake of 100, with these settings.
      *
      * @throws IllegalArgumentException if the module rejects the settings, or no member is named
      */
@@ -97,12 +100,15 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
         members.revokeKey(sender);
     }
 
-    /** Admits a member without stake, by a proposal that the validators approve. Its name is then a sender. */
+    /**
+     * Admits a member without stake. The validators approve the proposal in one block, which ends the epoch. The
+     * member's name is then a sender.
+     */
     public void admitMember(String member) {
         members.admit(member);
     }
 
-    /** Expels a member, by a proposal that the validators approve. At least one of the founders must remain. */
+    /** Expels a member, by a proposal as in {@link #admitMember}. At least one of the founders must remain. */
     public void expelMember(String member) {
         members.expel(member);
     }
@@ -133,7 +139,7 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
                 .code();
     }
 
-    /** The account of a sender's name, here and in a {@link ModuleCluster}. */
+    /** The public key of a sender's name, here and in a {@link ModuleCluster}. */
     public static PublicKey account(String name) {
         return SimulatedScheme.account(name);
     }
@@ -159,7 +165,7 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
         return chain.send(sender, operations);
     }
 
-    /** A transaction for the next {@link #block}. */
+    /** Signs a transaction for the next {@link #block}. */
     public Transaction transaction(String sender, Operation... operations) {
         return chain.transaction(sender, operations);
     }

@@ -6,12 +6,15 @@ import io.quorate.crypto.ssh.SshSignature;
 import io.quorate.protocol.types.TransactionId;
 import java.util.Optional;
 
-/** The context of a call. Its transaction has a valid signature, and is executed at most once on the final chain. */
+/**
+ * The context of a call. Its transaction has a valid signature of an active operator key or instance key, and is
+ * executed at most once on the final chain.
+ */
 public interface CallContext extends WriteContext {
     /** The account that signed the transaction. {@link PublicKey#toHex} gives the form that commands print. */
     PublicKey sender();
 
-    /** The name of the sender's member. It outlasts the member's keys, so count quotas by it. */
+    /** The name of the sender's member. It outlasts the member's keys, so record owners and count quotas by it. */
     String member();
 
     /** Whether the sender is an operator key of its member. Any other key that calls a module is an instance key. */
@@ -26,11 +29,14 @@ public interface CallContext extends WriteContext {
      */
     boolean mayWrite(String name);
 
+    /** The id of the transaction that holds the call. All its calls share it. */
     TransactionId transactionId();
 
     /**
      * Whether an SSH signature's key has signed this message in this namespace. Charges 400,000 units of work, whatever
      * the answer. The caller must still check whose key that is.
+     *
+     * @param namespace the signature's purpose: the value of the option {@code -n} of {@code ssh-keygen}
      */
     boolean verifies(SshSignature signature, String namespace, byte[] message);
 

@@ -66,9 +66,9 @@ public interface ChainModule<S extends Message, C extends Message, R extends Mes
     default void initialize(Store store, S settings) {}
 
     /**
-     * Converts the entries of an earlier version, in the first block after an upgrade. All modules of the upgrade share
-     * the work limit of one block. An exception or an exhausted limit cancels the whole upgrade. Each validator
-     * also runs it on its latest state before it declares itself ready, and discards the changes.
+     * Converts the entries of an earlier version, at the start of the first block after an upgrade. All modules of the
+     * upgrade share the work limit of one block. An exception or an exhausted limit cancels the whole upgrade. Each
+     * validator also runs it on its latest state before it declares itself ready, and discards the changes.
      */
     default void migrate(Store store, int fromVersion) {}
 
@@ -83,18 +83,22 @@ public interface ChainModule<S extends Message, C extends Message, R extends Mes
     default void check(C call) {}
 
     /**
-     * The calls that cost no storage budget if they succeed, by their field numbers in the call's message. Always the
-     * same. Such a call takes its member's reserved lane if an operator key sends it alone, with no other field set.
-     * Earlier calls must have paid for it by {@link CallContext#prepay}. The chain does not count: the module must let
-     * no more of these calls succeed than were paid for.
+     * The calls that must work even when a member's storage budget is used up, by their field numbers in the call's
+     * message. Always the same. Such a call costs no budget if it succeeds, and takes its member's reserved lane,
+     * provided that an operator key sends it alone, with no other field set. Earlier calls must have paid for it by
+     * {@link CallContext#prepay}. The chain does not count: the module must let no more of these calls succeed than
+     * were paid for.
      */
     default List<Integer> prepaidCalls() {
         return List.of();
     }
 
     /**
-     * Decides whether this node may publish a transaction yet. Few modules need it: secret ballots use it to keep an
-     * early reveal from other nodes. It is not a validity rule for blocks, so {@link #execute} must not rely on it.
+     * Decides whether this node may put a transaction into its pool and pass it on yet. Few modules need it. It is for
+     * calls that do harm merely by becoming known too early, such as the reveal of a secret vote.
+     *
+     * <p><b>It is not a validity rule for blocks.</b> A faulty validator can include a transaction without calling it,
+     * and the state may have changed since the call. {@link #execute} must check again whatever has to hold.
      *
      * <p>It runs beside consensus, and the node caches what it reads. So a module with large tables can speed up {@link
      * #execute} by reading a few of a transaction's entries here.
@@ -102,7 +106,8 @@ public interface ChainModule<S extends Message, C extends Message, R extends Mes
      * @param state the latest final state
      * @param time the time of the latest final block
      * @param calls the transaction's checked calls of this module
-     * @throws RejectedException to refuse the transaction for now
+     * @throws RejectedException to refuse the transaction for now. The submitter gets the code, and may submit the same
+     *     transaction again later
      */
     default void admit(StateReader state, BlockTime time, List<C> calls) {}
 
@@ -118,7 +123,7 @@ public interface ChainModule<S extends Message, C extends Message, R extends Mes
     /**
      * Does bounded upkeep, such as expiring deadlines, before the transactions of each block. Modules run in the order
      * of genesis, each with the work limit of one transaction. An exception or an exhausted limit undoes this call
-     * only, so leave what exceeds {@link WriteContext#workLeft} to the next block.
+     * only, and the block continues. Leave what exceeds {@link WriteContext#workLeft} to the next block.
      */
     default void beginBlock(WriteContext context) {}
 

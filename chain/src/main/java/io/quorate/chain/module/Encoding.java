@@ -15,9 +15,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Encodes and decodes the messages of modules in the same way on every node. Stateless. */
+/**
+ * Encodes and decodes the messages of modules in the same way on every node. Use {@link #encode} instead of Protobuf's
+ * {@code toByteArray} to hash a message or to check a signature over it. Stateless.
+ */
 public final class Encoding {
-    /** Maximum nesting of messages. It keeps a call from overflowing the stack. */
+    /**
+     * The {@value} levels of nested messages that {@link #decodeStrictly} accepts at most. The limit keeps a call from
+     * overflowing the stack.
+     */
     public static final int MAX_DEPTH = StrictReader.MAX_DEPTH;
 
     private Encoding() {}
@@ -64,7 +70,7 @@ public final class Encoding {
         return List.copyOf(sorted.values());
     }
 
-    /** {@link #encode}, for a field of another message. */
+    /** {@link #encode}, for a field of the type {@code bytes} in another message. */
     public static ByteString embed(Message message) {
         return UnsafeByteOperations.unsafeWrap(encode(message));
     }

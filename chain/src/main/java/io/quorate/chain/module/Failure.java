@@ -10,6 +10,8 @@ import java.util.List;
 /**
  * Why a transaction failed: the decoded form of a {@link TransactionResult.Failed}. Immutable.
  *
+ * @param code the code of the {@link FailureReason}, or one of the chain's own
+ * @param variant the variant of that reason
  * @param details at most 8 values, each a {@code Long} (an {@code Integer} is widened), a {@link PublicKey} or a {@code
  *     String}, which is cut after 128 characters
  */
@@ -82,7 +84,7 @@ public record Failure(String code, int variant, List<Object> details) {
         return new TransactionResult.Failed(transaction, operation, module, code, encodeDetails());
     }
 
-    /** Variant and details as a {@code quorate.chain.FailureDetails}. */
+    /** Variant and details as a block records them: a {@code quorate.chain.FailureDetails}. */
     public byte[] encodeDetails() {
         ChainProto.FailureDetails.Builder out =
                 ChainProto.FailureDetails.newBuilder().setVariant(variant);

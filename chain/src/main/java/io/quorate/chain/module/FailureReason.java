@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
  * throw NO_FUNDS.reject(balance);
  * }</pre>
  *
- * @param code for programs: 1 to 64 of {@code A-Z 0-9 _}, beginning with a letter
+ * @param code for programs: 1 to 64 of {@code A-Z 0-9 _}, beginning with a letter. It must not be one of the
+ *     chain's own codes, such as {@code MODULE_ERROR}
  * @param variant distinguishes reasons with one code; usually 0
  * @param template the sentence, with a pair of braces for each detail
  */
@@ -33,20 +34,22 @@ public record FailureReason(String code, int variant, String template) {
         }
     }
 
+    /** A reason with the variant 0. For another variant, use the constructor. */
     public static FailureReason of(String code, String template) {
         return new FailureReason(code, 0, template);
     }
 
     /**
-     * The exception to throw.
+     * The exception to throw to reject a call.
      *
-     * @param details as for {@link Failure}: numbers, accounts and names, never the text of an exception
+     * @param details at most 8, each an {@code int}, a {@code long}, a {@code PublicKey} or a {@code String}, which is
+     *     cut after 128 characters. Never pass the text of an exception
      */
     public RejectedException reject(Object... details) {
         return new RejectedException(this, with(details));
     }
 
-    /** The failure with these details. */
+    /** The failure with these details, for example to compare it in a test. */
     public Failure with(Object... details) {
         return new Failure(code, variant, List.of(details));
     }

@@ -2,7 +2,7 @@ package io.quorate.chain.module;
 
 import java.util.regex.Pattern;
 
-/** Checks the syntax of names. Each method returns the name, or throws {@link IllegalArgumentException}. */
+/** Checks identifiers, which have 1 to 64 of the characters {@code A-Z a-z 0-9 . _ -}. */
 public final class Identifiers {
     /** Maximum length of an identifier. */
     public static final int MAX_LENGTH = 64;
@@ -12,9 +12,10 @@ public final class Identifiers {
     private Identifiers() {}
 
     /**
-     * Requires 1 to 64 of {@code A-Z a-z 0-9 . _ -}.
+     * Returns {@code id} if it is an identifier.
      *
      * @param what the subject of the error's sentence, such as "an order id"
+     * @throws IllegalArgumentException if it is not
      */
     public static String require(String what, String id) {
         boolean valid = !id.isEmpty() && id.length() <= MAX_LENGTH;

@@ -10,13 +10,17 @@ import java.util.TreeSet;
 
 /**
  * What a module declares about itself. Genesis holds the schema of a third party's module, so that commands and
- * verifiers need no jar. Immutable.
+ * verifiers can encode calls and decode entries without its jar. Immutable.
  *
  * @param name 1 to 32 of {@code a-z 0-9 _ -}, beginning with a letter
  * @param version from 1; raise it with every change of the rules
  * @param settings the default settings. A field that genesis omits has the value that it has here, so declare a field
- *     {@code optional} if its default is not zero
- * @param call the default instance of the calls' type; likewise {@code result} and {@code query}
+ *     {@code optional} if its default is not zero: Protobuf otherwise cannot tell a zero from an omitted value
+ * @param call the default instance of the calls' type
+ * @param result the default instance of the results' type
+ * @param query the default instance of the queries' type
+ * @param tables the only tables that the module can write
+ * @param failures the reasons whose sentences users see
  */
 public record ModuleSchema<S extends Message, C extends Message, R extends Message, Q extends Message>(
         String name,
@@ -54,13 +58,13 @@ public record ModuleSchema<S extends Message, C extends Message, R extends Messa
         }
     }
 
-    /** A schema without tables and failures. */
+    /** A schema without tables and failures. The last three arguments are the default instances of their types. */
     public static <S extends Message, C extends Message, R extends Message, Q extends Message>
             ModuleSchema<S, C, R, Q> of(String name, int version, S settings, C call, R result, Q query) {
         return new ModuleSchema<>(name, version, settings, call, result, query, List.of(), List.of());
     }
 
-    /** The same with all tables that the module writes. */
+    /** The same with all tables that the module writes. It cannot write any other. */
     public ModuleSchema<S, C, R, Q> withTables(Table<?>... all) {
         return new ModuleSchema<>(name, version, settings, call, result, query, List.of(all), failures);
     }
@@ -76,7 +80,7 @@ public record ModuleSchema<S extends Message, C extends Message, R extends Messa
     }
 
     /**
-     * Decodes settings, and fills in the defaults.
+     * Decodes settings, and fills in the defaults. The chain does this for the module.
      *
      * @throws IllegalArgumentException if they are malformed
      */
@@ -86,7 +90,7 @@ public record ModuleSchema<S extends Message, C extends Message, R extends Messa
         return Encoding.decode(settings, Encoding.encode(merged.build()));
     }
 
-    /** The entry of genesis for this module with these settings, without a jar. */
+    /** The entry of genesis for this module with these settings, without a jar. The test kit calls it for you. */
     public ModuleSpec spec(S chosen) {
         return new ModuleSpec(name, version, Encoding.embed(chosen), Optional.empty());
     }

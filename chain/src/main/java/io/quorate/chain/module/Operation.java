@@ -12,8 +12,10 @@ public interface Operation {
         return new Generic(module, call);
     }
 
+    /** The name of the module that is called. */
     String module();
 
+    /** The call, a message of the module's call type. */
     Message call();
 
     /** The operation as a transaction holds it: a {@code quorate.chain.Operation}. */

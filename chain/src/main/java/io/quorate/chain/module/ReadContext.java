@@ -7,13 +7,18 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
 import java.util.Optional;
 
-/** The state and the block that a module reads: the block being executed or, in a query, the latest final one. */
+/**
+ * The state, the chain, its members and the block that a module reads: the block being executed or, in a query, the
+ * latest final one.
+ */
 public interface ReadContext extends StateReader {
+    /** The height of the block. */
     Height height();
 
     /** The block time: a module's only clock. It never decreases. */
     BlockTime time();
 
+    /** The id of this chain. */
     ChainId chain();
 
     /** Whether genesis marks the chain as one for development. */
@@ -31,7 +36,10 @@ public interface ReadContext extends StateReader {
      */
     boolean isExpelled(String member);
 
-    /** The address of the key of a member's instance, by its full name; empty if it has none, or a revoked one. */
+    /**
+     * The address of an instance's active key, by the full name {@code member/name}; empty if there is no such
+     * instance, its key was revoked, or its member was expelled.
+     */
     Optional<PublicKey> instanceKey(String instance);
 
     /** Whether a member has ever registered an instance of this full name. Its key may be revoked. */
@@ -43,6 +51,7 @@ public interface ReadContext extends StateReader {
     /**
      * The module's settings: those of genesis, unless a proposal has replaced them. Costs no work.
      *
+     * @param type the class of the settings message
      * @throws ClassCastException if the schema has another type
      */
     <S extends Message> S settings(Class<S> type);

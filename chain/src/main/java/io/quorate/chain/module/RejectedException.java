@@ -14,10 +14,12 @@ public final class RejectedException extends RuntimeException {
         this.failure = failure;
     }
 
+    /** The code, the variant and the details, which a block records. */
     public Failure failure() {
         return failure;
     }
 
+    /** The reason's sentence for people, with the details filled in. */
     @Override
     public String getMessage() {
         return reason.message(failure);

@@ -4,16 +4,18 @@ import com.google.protobuf.Message;
 import io.quorate.chain.proto.ChainProto;
 import io.quorate.protocol.types.TransactionResult;
 
-/** The result of one operation of a successful transaction. Immutable. */
+/** The result of one operation. A successful transaction has one for each of its operations. Immutable. */
 public interface Result {
-    /** A result of any module. */
+    /** A result of any module. The chain makes one from what {@link ChainModule#execute} returns. */
     static Result of(String module, Message message) {
         record Generic(String module, Message message) implements Result {}
         return new Generic(module, message);
     }
 
+    /** The name of the module that was called. */
     String module();
 
+    /** The message that the module returned. */
     Message message();
 
     /** The result as a {@link TransactionResult.Ok} holds it: a {@code quorate.chain.OperationResult}. */
@@ -35,7 +37,7 @@ public interface Result {
     }
 
     /**
-     * The module's message in an encoded result.
+     * The module's message in one of the results of a {@link TransactionResult.Ok}.
      *
      * @param prototype the default instance of the module's result type
      * @throws IllegalArgumentException if it is malformed

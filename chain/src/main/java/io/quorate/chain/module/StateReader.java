@@ -5,12 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the tables of all modules. Reads see the writes before them. Not thread-safe. */
+/**
+ * Reads the tables of all modules. Each read sees all writes before it, including those of the same transaction. Not
+ * thread-safe.
+ */
 public interface StateReader {
     /** The value of a key; empty if it has none, or if no table can have this key. */
     <V extends Message> Optional<V> get(Table<V> table, String key);
 
-    /** The value of a key, or the message without fields. */
+    /** The value of a key, or the table's {@linkplain Table#prototype prototype} if it has none. */
     default <V extends Message> V getOrDefault(Table<V> table, String key) {
         return get(table, key).orElse(table.prototype());
     }
@@ -49,8 +52,9 @@ public interface StateReader {
     <V extends Message> List<Map.Entry<String, V>> scanPrefix(Table<V> table, String prefix, String from, int limit);
 
     /**
-     * Charges for computing on what was read, at about one unit for a nanosecond. It has an effect only on the context
-     * of a call, an upkeep or a query, so the same code can also read a state that is not metered.
+     * Charges for the module's own computation, at about one unit for a nanosecond. It has an effect only in {@link
+     * ChainModule#execute execute}, {@link ChainModule#beginBlock beginBlock} and {@link ChainModule#query query}, so
+     * the same code can also read a state that is not metered.
      *
      * @param units not negative
      */

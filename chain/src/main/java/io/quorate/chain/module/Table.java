@@ -5,13 +5,16 @@ import com.google.protobuf.Message;
 /**
  * A table of a module: a map from strings to messages. Declare it as a constant, and list it in {@link
  * ModuleSchema#withTables}. Every entry is a leaf of the Merkle state, so a receipt can prove its value or its absence.
- * Any module may read any table. Immutable.
+ * This object holds no data, and is immutable.
+ *
+ * <p>Any module may read any table. To read one of another module, declare a table with the same names and type, such
+ * as {@code Table.of("kv", "values", KvProto.Entry.getDefaultInstance())} for the key-value store.
  *
  * @param module the module that writes it
  * @param name 1 to 32 of {@code a-z 0-9 _ -}, beginning with a letter
  * @param prototype the default instance of the values' type
  * @param isSorted whether it supports {@link StateReader#scan} and {@code scanPrefix}. An upgrade that changes this is
- *     cancelled, because the chain does not index the entries that exist already
+ *     cancelled with {@code TABLE_KIND_CHANGED}, because the chain does not index the entries that exist already
  */
 public record Table<V extends Message>(String module, String name, V prototype, boolean isSorted) {
     /** Maximum length of a key, in bytes of UTF-8. The empty string is a key. */
@@ -41,7 +44,7 @@ public record Table<V extends Message>(String module, String name, V prototype, 
     }
 
     /**
-     * A number as 19 digits, for keys that sort numerically, such as deadlines.
+     * A number padded with zeros to 19 digits, for keys that sort numerically, such as deadlines.
      *
      * @throws IllegalArgumentException if it is negative
      */
@@ -62,7 +65,7 @@ public record Table<V extends Message>(String module, String name, V prototype, 
         return Encoding.decode(prototype, value);
     }
 
-    /** The full name, {@code module/name}. */
+    /** The full name, {@code module/name}, by which commands know the table. */
     @Override
     public String toString() {
         return module + "/" + name;

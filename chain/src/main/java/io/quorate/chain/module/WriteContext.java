@@ -21,9 +21,12 @@ public interface WriteContext extends ReadContext, Store {
      */
     void emit(String name, Map<String, String> fields);
 
-    /** The stake of an account; empty if it never had any. */
+    /** The stake of an account from {@link #memberAccount}; empty if it never had any. */
     OptionalLong stake(PublicKey account);
 
-    /** The effective weight of an account's validator in this epoch; 0 if it has none, or a jailed one. */
+    /**
+     * The weight of an account's validator in this epoch: its power multiplied by its reputation and its age. It is 0
+     * if the validator is not in the set or is jailed.
+     */
     long effectiveWeight(PublicKey account);
 }

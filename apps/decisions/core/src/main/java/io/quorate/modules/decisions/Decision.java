@@ -15,9 +15,13 @@ import java.util.stream.Stream;
  * The stored record of a decision. A decision is closed as soon as its last deadline has passed, even if no block has
  * recorded that yet. Use {@link #status(BlockTime)} and {@link #result(BlockTime)}, which take this into account.
  *
- * @param closing how a block closed the decision, if one has
+ * @param topic the full topic
+ * @param rules the rules that the opener chose
+ * @param opening who opened the decision, and when
+ * @param count the running count of the votes, with the leading value
+ * @param closing how a block closed the decision, if one has. To learn whether it is closed, use {@link #status}
  * @param pruned whether the votes were dropped
- * @param lastVoter the instance of the latest ballot; the empty string if there is none
+ * @param lastVoter the instance that voted or committed last; the empty string if there is none
  */
 public record Decision(
         String topic,
@@ -67,6 +71,7 @@ public record Decision(
         return new Decision(topic, rules, opening, Count.NONE, Optional.empty(), false, "");
     }
 
+    /** The status at a block time. A module passes {@code context.time()}. */
     public Status status(BlockTime now) {
         if (closing.isPresent()) {
             return closing.get().status();
@@ -81,10 +86,12 @@ public record Decision(
         return Status.OPEN;
     }
 
+    /** The winning value, if the {@linkplain #status status} at this block time is {@link Status#DECIDED}. */
     public Optional<String> result(BlockTime now) {
         return status(now) == Status.DECIDED ? count.leading().map(Count.Leading::value) : Optional.empty();
     }
 
+    /** The number of votes. A commitment counts only once it is revealed. */
     public int voteCount() {
         return count.votes();
     }
@@ -195,7 +202,7 @@ public record Decision(
     }
 
     /**
-     * Decodes the entry in a receipt.
+     * Decodes the stored form, such as the entry in a receipt.
      *
      * @throws IllegalArgumentException if it is malformed
      */

@@ -32,6 +32,7 @@ import java.util.Optional;
 public final class Decisions {
     private Decisions() {}
 
+    /** The decision on a full topic; empty if none was opened. */
     public static Optional<Decision> find(StateReader state, String topic) {
         return state.get(DECISIONS, topic).map(Decision::of);
     }
@@ -52,12 +53,14 @@ public final class Decisions {
         return List.copyOf(ballots);
     }
 
-    /** The vote or commitment of an instance. */
+    /** The vote or commitment of an instance, by its full name; empty if there is none. */
     public static Optional<QuorumProto.Ballot> ballot(StateReader state, Decision decision, String instance) {
         return state.get(BALLOTS, key(decision, instance));
     }
 
-    /** The listed electors in the order of their ids; none for an open electorate and after pruning. */
+    /**
+     * The listed electors with their weights, in the order of their ids; none for an open electorate and after pruning.
+     */
     public static List<Elector> electors(StateReader state, Decision decision) {
         return decision.pruned() || !decision.rules().isListed() ? List.of() : storedElectors(state, decision);
     }

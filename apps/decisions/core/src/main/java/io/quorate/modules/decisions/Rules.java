@@ -13,9 +13,14 @@ import java.util.Optional;
 /**
  * The rules as a decision's record stores them: the {@link DecisionRules}, with the total weight of the electors and a
  * hash in place of their list. Fixed when the decision opens. Immutable.
+ *
+ * @param electors the size and the total weight of the electorate, and the hash of its list
+ * @param quorum the condition for a result
+ * @param weighting what a vote weighs
+ * @param ballot whether the ballot is open or secret, and its deadlines
  */
 public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, BallotRule ballot) {
-    /** The largest electorate. */
+    /** Maximum number of instances in an electorate. */
     public static final int MAX_TOTAL = Electorate.MAX_SIZE;
 
     /** Default size of the electorate when a vote opens a decision. */
@@ -96,6 +101,7 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
         return new Rules(electors, rules.quorum(), rules.weighting(), rules.ballot());
     }
 
+    /** The size of the electorate. */
     public int totalInstances() {
         return electors.size();
     }

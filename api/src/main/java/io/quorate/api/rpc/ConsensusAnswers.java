@@ -388,7 +388,7 @@ public final class ConsensusAnswers {
     public record IsolatedMember(
             @Doc("its name") String member,
 
-            @Doc("the modules that its rejected transactions call")
+            @Doc("the modules that are to blame; empty until a trial has shown that")
             List<String> modules) {}
 
     public record DiskProblem(

@@ -125,7 +125,7 @@ public final class HealthLog {
 
         for (Isolated one : isolated) {
             String member = one.member();
-            if (isolations.tryLog(member)) {
+            if (isolations.tryLog(member + " " + one.modules())) {
                 CONSENSUS.warn(
                         "{}{}{}",
                         IsolationText.problem(member, one.modules()),

@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Keeps transactions on whose result the validators disagree from blocking all others. See consensus.md, Isolation.
@@ -26,7 +27,8 @@ import java.util.stream.Collectors;
  * <p>A nullify vote gives no reason, so a leader has to find such transactions by experiment. All members in a
  * rejected proposal become <em>suspects</em>. Later proposals take only a sample of the suspects, which shrinks until a
  * proposal is accepted. A repeated suspect then gets a <em>trial</em>, which is a proposal without other members. It
- * is <em>isolated</em> after two rejected trials.
+ * is <em>isolated</em> after two rejected trials. Its later trials take the calls of one module at a time, which shows
+ * the module that is to blame.
  *
  * <p>This class only chooses what this replica proposes. It removes no transaction, and never delays one in a member's
  * lane. Not thread-safe.
@@ -71,7 +73,8 @@ public final class DivergenceIsolation {
     /**
      * A member whose transactions this replica leaves out of its proposals, except for trials.
      *
-     * @param modules the modules that its last rejected trial called, in alphabetical order
+     * @param modules the modules that every transaction of its last rejected trial called, in alphabetical order; empty while
+     *     no trial has told its modules apart
      */
     public record Isolated(String member, List<String> modules) {
         /** Copies the list. */
@@ -127,12 +130,29 @@ public final class DivergenceIsolation {
         if (suspects.isEmpty()) {
             return;
         }
-        suspects.keySet().removeAll(byMember(transactions).keySet());
+        byMember(transactions).forEach(this::acquit);
         halvings = Math.max(1, halvings - 1);
         // At most every second proposal is a trial, even if the tried transactions turn out not to fit into a block.
         mayTry = !mayTry;
         seed = seedOf(round);
         forgetResolved();
+    }
+
+    /** An isolated member stays so while it has rejected calls of other modules, of which this trial says nothing. */
+    private void acquit(String member, List<Transaction> accepted) {
+        Suspect suspect = suspects.get(member);
+        if (suspect != null && suspect.isIsolated()) {
+            List<String> innocent = calledBy(accepted.getFirst());
+            Set<TransactionId> others = pendingOf(suspect)
+                    .filter(transaction -> !calledBy(transaction).equals(innocent))
+                    .map(Transaction::id)
+                    .collect(Collectors.toCollection(LinkedHashSet::new));
+            if (!others.isEmpty()) {
+                suspect.unresolved.retainAll(others);
+                return;
+            }
+        }
+        suspects.remove(member);
     }
 
     /** Called when more than a third of the power nullified this replica's own proposal without voting for it. */
@@ -158,9 +178,9 @@ public final class DivergenceIsolation {
         Suspect suspect = earlier == null || earlier.unresolved.isEmpty() ? new Suspect(suspectsCreated++) : earlier;
         if (trial && suspect.isDueForTrial()) {
             suspect.rejectedTrials++;
-            Set<String> called = new TreeSet<>();
-            transactions.forEach(transaction -> called.addAll(modules.apply(transaction)));
-            suspect.modules = List.copyOf(called);
+            List<String> called = calledBy(transactions.getFirst());
+            boolean alike = transactions.stream().map(this::calledBy).allMatch(called::equals);
+            suspect.modules = alike ? called : List.of();
         }
         suspect.rejections++;
         suspect.unresolved.clear();
@@ -168,6 +188,17 @@ public final class DivergenceIsolation {
         suspect.checkedAt = now;
         suspect.awaitsRetry = suspect.isIsolated();
         suspects.put(member, suspect);
+    }
+
+    private List<String> calledBy(Transaction transaction) {
+        return List.copyOf(new TreeSet<>(modules.apply(transaction)));
+    }
+
+    /** The rejected transactions of a suspect that are still pending. */
+    private Stream<Transaction> pendingOf(Suspect suspect) {
+        return suspect.unresolved.stream()
+                .flatMap(id -> mempool.entry(id).stream())
+                .map(Entry::transaction);
     }
 
     private void enforceLimit() {
@@ -251,8 +282,18 @@ public final class DivergenceIsolation {
             return transaction -> false;
         }
         Optional<String> tried = nextTrial();
+        if (tried.isEmpty()) {
+            return transaction -> pendingMember(transaction.id())
+                    .filter(member -> !isInSample(member))
+                    .isPresent();
+        }
+        Optional<List<String>> triedModules = tried.map(suspects::get)
+                .filter(Suspect::isIsolated)
+                .flatMap(suspect -> pendingOf(suspect).findFirst())
+                .map(this::calledBy);
         return transaction -> pendingMember(transaction.id())
-                .filter(member -> tried.isPresent() ? !tried.get().equals(member) : !isInSample(member))
+                .filter(member -> !member.equals(tried.get())
+                        || (triedModules.isPresent() && !triedModules.get().equals(calledBy(transaction))))
                 .isPresent();
     }
 

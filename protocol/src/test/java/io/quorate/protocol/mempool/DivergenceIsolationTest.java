@@ -12,6 +12,7 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,8 @@ import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What one leader proposes after rejections: consensus.md, Isolation. */
 class DivergenceIsolationTest {
@@ -29,8 +32,11 @@ class DivergenceIsolationTest {
     private final Transaction like = samples.transaction();
     private final Map<TransactionId, Share> shares = new LinkedHashMap<>();
     private final Mempool mempool = new Mempool(new MempoolConfig(10_000, 16 << 20, 10_000), any -> false);
+    private final Map<TransactionId, String> modules = new LinkedHashMap<>();
     private final DivergenceIsolation isolation = new DivergenceIsolation(
-            mempool, transaction -> Optional.ofNullable(shares.get(transaction.id())), any -> List.of("dice"));
+            mempool,
+            transaction -> Optional.ofNullable(shares.get(transaction.id())),
+            transaction -> List.of(modules.getOrDefault(transaction.id(), "dice")));
     private BlockTime now = BlockTime.EPOCH;
     private long view;
 
@@ -166,6 +172,25 @@ class DivergenceIsolationTest {
         assertThat(next()).containsExactlyInAnyOrder(revocation, write);
         assertThat(mempool.transactions().filter(each -> !isolation.isIsolated(each.id())))
                 .hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aModuleThatMerelySharesTheRejectedBlocksIsNeverNamed(int position) {
+        List<Transaction> calls = new ArrayList<>(List.of(add("evil"), add("evil"), add("evil")));
+        Transaction faulty = calls.remove(position);
+        modules.put(calls.getFirst().id(), "kv");
+        modules.put(calls.getLast().id(), "escrow");
+
+        for (int i = 1; i <= 60; i++) {
+            propose(block -> block.contains(faulty));
+            assertThat(isolation.isolated()).isSubsetOf(EVIL, new Isolated("evil", List.of()));
+            if (i % 20 == 0) {
+                pass(DivergenceIsolation.RETRY_INTERVAL);
+            }
+        }
+
+        assertThat(isolation.isolated()).containsExactly(EVIL);
     }
 
     @Test

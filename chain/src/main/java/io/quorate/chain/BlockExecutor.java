@@ -1,7 +1,9 @@
 package io.quorate.chain;
 
+import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.governance.Governance;
 import io.quorate.chain.members.Sender;
+import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.slashing.SlashRecords;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.EpochEnd;
@@ -43,6 +45,7 @@ final class BlockExecutor {
     private final Router router;
     private final BlockContext block;
     private final BlockSpending spending;
+    private final ExecutionTimer timer;
     private final ExecutionTimer.Laps laps;
     private final List<Transaction> included = new ArrayList<>();
     private final List<TransactionResult> results = new ArrayList<>();
@@ -79,7 +82,10 @@ final class BlockExecutor {
         this.parent = parent;
         this.senders = senders;
         this.block = block;
-        this.totalWork = modules.upgrade(state, events);
+        this.timer = timer;
+        Configuration.upgrade(state)
+                .filter(GovernanceProto.UpgradePlan::getDue)
+                .ifPresent(plan -> migrate(modules, plan.getUpgrade()));
         this.router = modules.forBlock(state).orElseThrow();
         ExecutionScope own = new ExecutionScope(state, WorkMeter.unlimited());
         PastSets.prune(own.state(), block.time()).forEach(epoch -> SlashRecords.forget(own.state(), epoch));
@@ -87,9 +93,17 @@ final class BlockExecutor {
         close(own, true);
         for (ModuleHost<?, ?, ?, ?> host : router.hosts()) {
             ExecutionScope scope = new ExecutionScope(state);
-            close(scope, host.beginBlock(scope, block));
+            try (var _ = timer.begin(Tasks.beginBlock(block, host.schema().name()))) {
+                close(scope, host.beginBlock(scope, block));
+            }
         }
         this.laps = timer.start();
+    }
+
+    private void migrate(ModuleVersions modules, GovernanceProto.Upgrade upgrade) {
+        try (var _ = timer.begin(Tasks.migration(Optional.of(block), upgrade))) {
+            totalWork += modules.upgrade(state, events);
+        }
     }
 
     /**
@@ -97,10 +111,13 @@ final class BlockExecutor {
      */
     Optional<Exclusion> tryInclude(Transaction transaction) {
         ExecutionScope scope = scope(state, transaction);
-        Optional<Exclusion> exclusion = tryInclude(transaction, scope);
         // Every sender of a block was active in the parent's state, even if the block revokes its key.
-        senders.get(transaction.sender())
-                .active()
+        Sender sender = senders.get(transaction.sender());
+        Optional<Exclusion> exclusion;
+        try (var _ = timer.begin(Tasks.call(Optional.of(block), router, transaction, sender))) {
+            exclusion = tryInclude(transaction, scope);
+        }
+        sender.active()
                 .ifPresent(key ->
                         laps.executed(key.member().getName(), scope.meter().used()));
         return exclusion;

@@ -119,7 +119,7 @@ public final class Chain implements Application {
         this.timer = timer;
     }
 
-    /** The same chain, which tells a timer of each transaction that it executes for a block. */
+    /** The same chain, which tells a timer whenever it runs modules. */
     public Chain timedBy(ExecutionTimer timer) {
         return new Chain(this, timer);
     }
@@ -165,7 +165,9 @@ public final class Chain implements Application {
      * @return whether this node has the code, and the migrations succeeded
      */
     public boolean tryUpgrade(ReadableState state, GovernanceProto.Upgrade upgrade) {
-        return modules.tryUpgrade(state, upgrade);
+        try (var _ = timer.begin(Tasks.migration(Optional.empty(), upgrade))) {
+            return modules.tryUpgrade(state, upgrade);
+        }
     }
 
     /**
@@ -201,7 +203,11 @@ public final class Chain implements Application {
         try {
             return router.get()
                     .host(module)
-                    .map(host -> host.query(new ExecutionScope(state), height, time, request))
+                    .map(host -> {
+                        try (var _ = timer.begin(Tasks.query(module))) {
+                            return host.query(new ExecutionScope(state), height, time, request);
+                        }
+                    })
                     .orElseGet(() -> new Answer.Rejected(new Rejection(
                             ChainFailures.UNKNOWN_MODULE.code(), "no module of this name answers queries")));
         } catch (RejectedException e) {
@@ -303,7 +309,7 @@ public final class Chain implements Application {
 
             @Override
             public Optional<Rejection> checkAdmission(BlockTime time, Transaction transaction) {
-                return admission.checkAdmission(senders, time, transaction);
+                return admit(senders, time, transaction);
             }
 
             @Override
@@ -341,8 +347,10 @@ public final class Chain implements Application {
             return Optional.of(modules.missingModule(state));
         }
         Sender sender = new Members(state).sender(transaction.sender());
-        TransactionResult result =
-                AdmissionRules.trial(router.get(), new ExecutionScope(state), state, time, transaction, sender);
+        TransactionResult result;
+        try (var _ = timer.begin(Tasks.call(Optional.empty(), router.get(), transaction, sender))) {
+            result = AdmissionRules.trial(router.get(), new ExecutionScope(state), state, time, transaction, sender);
+        }
         return result instanceof TransactionResult.Failed failed
                 ? Optional.of(new Rejection(failed.code(), schemas().message(failed)))
                 : Optional.empty();
@@ -378,7 +386,13 @@ public final class Chain implements Application {
 
     @Override
     public Optional<Rejection> checkAdmission(ReadableState last, BlockTime time, Transaction transaction) {
-        return admission.checkAdmission(inclusion.senders(last), time, transaction);
+        return admit(inclusion.senders(last), time, transaction);
+    }
+
+    private Optional<Rejection> admit(Senders senders, BlockTime time, Transaction transaction) {
+        try (var _ = timer.begin(Tasks.admission(senders, transaction))) {
+            return admission.checkAdmission(senders, time, transaction);
+        }
     }
 
     /**

@@ -319,8 +319,8 @@ public record QuorateClient(RpcConnection connection) implements AutoCloseable {
         }
         return switch (report.status()) {
             case EXECUTED -> new Submission.Pruned(id);
-            case PENDING -> new Submission.Pending(id);
-            case EXPIRED -> new Submission.Expired(id);
+            case PENDING -> new Submission.Pending(id, report.leftOut());
+            case EXPIRED -> new Submission.Expired(id, report.leftOut());
             case UNKNOWN -> new Submission.Unknown(id);
         };
     }

@@ -37,6 +37,9 @@ public final class BasePath implements AutoCloseable {
     /** The file that shows that {@link #DATABASE} has held a database. */
     static final String DATABASE_MARKER = "db.id";
 
+    /** The file that says which modules the node is running at this moment. */
+    public static final String EXECUTING = "executing";
+
     /** The directory in which a snapshot is restored. */
     public static final String STAGING = "restoring";
 

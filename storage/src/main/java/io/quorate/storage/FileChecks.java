@@ -21,6 +21,7 @@ final class FileChecks {
     private static final List<String> WRITTEN = List.of(
             "lock",
             "format.new",
+            BasePath.EXECUTING,
             BasePath.JOURNAL_MARKER + ".new",
             BasePath.DATABASE_MARKER + ".new",
             BasePath.SEAL + ".new");

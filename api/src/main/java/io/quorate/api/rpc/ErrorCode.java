@@ -27,7 +27,8 @@ public enum ErrorCode {
     NOT_FINAL_IN_TIME(
             -32002,
             "timed out waiting for finality; the transaction may still be finalized; data.txId is its"
-                    + " id, and data.expiryMillis its expiry if the node signed it"),
+                    + " id, and data.expiryMillis its expiry if the node signed it; data.leftOut says why the leaders"
+                    + " have dropped or delayed it, if the node knows"),
     /** The block, transaction, certificate, decision, instance or key does not exist. */
     NOT_FOUND(
             -32003,

@@ -41,5 +41,8 @@ public final class TransactionAnswers {
             Optional<String> reason,
 
             @Doc("the snapshot of the state, if one was read")
-            Optional<AsOf> asOf) {}
+            Optional<AsOf> asOf,
+
+            @Doc("why the leaders have left it out of their blocks, if this node has seen them do so")
+            Optional<String> leftOut) {}
 }

@@ -150,6 +150,7 @@ public final class TxCommand implements Callable<Integer>, CommandGroup {
                 answer.put("code", failed.code());
             }
         }
+        found.leftOut().ifPresent(why -> answer.put("leftOut", why));
         details.ifPresent(known -> Json.of(known).forEachEntry(answer::putIfAbsent));
         if (!node.printed(answer, terminal)) {
             terminal.show(describe(found, details.flatMap(known -> TransactionText.caveat(known.summary()))));
@@ -214,6 +215,7 @@ public final class TxCommand implements Callable<Integer>, CommandGroup {
                             : caveat.orElse("succeeded"))
                     + " in block " + done.height();
         }
-        return Status.of(submission) + ": " + Status.of(submission).meaning;
+        return Status.of(submission) + ": " + Status.of(submission).meaning
+                + submission.leftOut().map("; "::concat).orElse("");
     }
 }

@@ -20,6 +20,18 @@ import java.util.stream.Stream;
  * @param all most important first
  */
 public record Findings(List<Finding> all) {
+    private static final Set<FindingCode> AFTER_STUCK = EnumSet.of(
+            FindingCode.NO_QUORUM,
+            FindingCode.STALLED,
+            FindingCode.BEHIND,
+            FindingCode.CATCHING_UP,
+            FindingCode.STARTING,
+            FindingCode.DELAYED,
+            FindingCode.LACKS_BLOCK,
+            FindingCode.MISSING,
+            FindingCode.SILENT,
+            FindingCode.KEY_CHECK);
+
     public Findings {
         all = all.stream().sorted(Finding.BY_IMPORTANCE).toList();
     }
@@ -50,6 +62,10 @@ public record Findings(List<Finding> all) {
         }
         readings.congestion().ifPresent(congestion -> found.add(uplink(congestion)));
         delta(health.replica()).ifPresent(found::add);
+        if (readings.warnings().stream().anyMatch(one -> one.code() == FindingCode.STUCK)) {
+            // A stuck replica counts no votes and takes no blocks, so these would advise waiting, or blame others.
+            found.replaceAll(one -> AFTER_STUCK.contains(one.code()) ? one.withoutRemedy() : one);
+        }
         addServices(readings, found);
         return new Findings(found);
     }

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * @param admission the exact commands that make this node a member's, if it has development keys
  * @param congestion that of the link to the peers, if it is full
  * @param certificate that of the RPC port, if it serves TLS
- * @param warnings those of the applications, and of the search for owner keys
+ * @param warnings those of the applications, of the {@link ExecutionMonitor}, and of the search for owner keys
  */
 public record NodeReadings(
         Instant now,

@@ -2,6 +2,7 @@ package io.quorate.node.runtime;
 
 import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.Chain;
+import io.quorate.chain.ModuleErrors;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.log.ModuleErrorLog;
@@ -27,9 +28,15 @@ final class ChainWiring {
             LoadedChain loaded,
             SignatureScheme scheme,
             StorageWiring storage,
-            Instrumentation instruments) {
+            MonitoringWiring monitoring) {
+        Instrumentation instruments = monitoring.instruments;
         this.votes = instruments.counted(scheme);
-        this.chain = loaded.create(votes, new ModuleErrorLog(System::nanoTime)).timedBy(node.limits.executionTimer());
+        ModuleErrors log = new ModuleErrorLog(System::nanoTime);
+        ModuleErrors errors = (module, method, exception) -> {
+            log.onException(module, method, exception);
+            monitoring.executions.onException(module, method, exception);
+        };
+        this.chain = loaded.create(votes, errors).timedBy(monitoring.executions);
         this.verifier = new Verifier(
                 node.genesis.chain(),
                 votes,

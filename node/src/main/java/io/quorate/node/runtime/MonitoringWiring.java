@@ -1,8 +1,11 @@
 package io.quorate.node.runtime;
 
+import io.quorate.chain.members.Members;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.health.CertificateStatus;
+import io.quorate.node.health.ExecutionMarks;
+import io.quorate.node.health.ExecutionMonitor;
 import io.quorate.node.health.Finding;
 import io.quorate.node.health.HeadroomSources;
 import io.quorate.node.health.HealthMonitor;
@@ -12,14 +15,19 @@ import io.quorate.node.health.RecentObserver;
 import io.quorate.node.health.ValidatorActivity;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.health.VoteHistory;
+import io.quorate.node.log.ExecutionLog;
 import io.quorate.node.log.LogObserver;
 import io.quorate.node.log.ViewLog;
 import io.quorate.node.metrics.Instrumentation;
+import io.quorate.node.runtime.clients.LeftOutTransactions;
 import io.quorate.node.signer.SignerClient;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.sync.ValidatorLag;
+import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -27,9 +35,13 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Creates the parts that tell the operator about a node: the observers of its replica, its metrics and its health. */
 final class MonitoringWiring {
+    private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
+
     final ReportQueue reports;
     final RecentObserver recent;
     final ValidatorNames names;
@@ -38,6 +50,9 @@ final class MonitoringWiring {
     final ValidatorLag lag;
     final Instrumentation instruments;
     final HealthMonitor health;
+    final ExecutionMonitor executions;
+    final ExecutionLog executionLog = new ExecutionLog(System::nanoTime);
+    final LeftOutTransactions leftOut;
     final HeadroomSources headroom = new HeadroomSources();
     private final Supplier<Duration> blockInterval;
 
@@ -85,6 +100,31 @@ final class MonitoringWiring {
                 node::blockInterval,
                 System::nanoTime,
                 InstantSource.system());
+        // The built-in modules bound their memory, so a node without jars is spared the marks.
+        this.executions = new ExecutionMonitor(
+                node.limits.executionTimer(),
+                node.config.modules().isEmpty() ? Optional.empty() : openMarks(storage.base));
+        warningSources.add(executions::findings);
+        // What has ended the previous process may end this one before the first sample.
+        executionLog.report(executions.notices());
+        this.leftOut = new LeftOutTransactions(
+                node.published::pending,
+                () -> node.published.snapshot().isolated(),
+                () -> node.published.snapshot().starvedFor(),
+                transaction -> new Members(store.state())
+                        .sender(transaction.sender())
+                        .active()
+                        .map(key -> key.member().getName()));
+    }
+
+    private static Optional<ExecutionMarks> openMarks(BasePath base) {
+        Path file = base.root().resolve(BasePath.EXECUTING);
+        try {
+            return Optional.of(ExecutionMarks.open(file));
+        } catch (IOException e) {
+            LOG.warn("cannot write {}, which would name a module that exhausts the heap{}", file, BasePath.advised(e));
+            return Optional.empty();
+        }
     }
 
     /** Creates the list of observers that only report, and so may get the replica's events late. */
@@ -96,7 +136,8 @@ final class MonitoringWiring {
                 recent,
                 activity,
                 votes,
-                lag);
+                lag,
+                leftOut);
     }
 
     List<Finding> warnings() {

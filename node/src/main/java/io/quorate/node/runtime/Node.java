@@ -182,6 +182,11 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     @Override
+    public Optional<String> whyLeftOut(TransactionId id) {
+        return parts.monitoring.leftOut.explain(id);
+    }
+
+    @Override
     public List<Finding> warnings() {
         return parts.monitoring.warnings();
     }

@@ -218,7 +218,12 @@ public interface NodeService {
     /** The members that have recently exceeded their share of this node, or committed a fault. */
     List<Offenders.Offender> offenders();
 
-    /** What the applications warn of now. */
+    /** Why the leaders leave out a transaction that is not final, if this node has seen them do so. */
+    default Optional<String> whyLeftOut(TransactionId id) {
+        return Optional.empty();
+    }
+
+    /** What the applications and the node's monitors warn of now. */
     List<Finding> warnings();
 
     /** The elapsed time that Java's compiler threads have spent in this process; empty if Java does not report it. */

@@ -102,9 +102,18 @@ final class PeriodicChecks {
         // It reads a directory, so a stalled disk would block the findings that report the stall.
         resources.add(TimerThread.named("disk-usage")).every(FINDINGS_INTERVAL, this::reportDatabaseSize);
         DiskLog diskLog = new DiskLog();
-        resources
-                .add(TimerThread.named("disk-monitor"))
-                .every(DiskMonitor.INTERVAL, () -> diskLog.report(storage.diskMonitor.sample()));
+        TimerThread sampler = resources.add(TimerThread.named("disk-monitor"));
+        sampler.every(DiskMonitor.INTERVAL, () -> diskLog.report(storage.diskMonitor.sample()));
+        sampler.every(DiskMonitor.INTERVAL, this::sampleExecutions);
+    }
+
+    private void sampleExecutions() {
+        MonitoringWiring monitoring = parts.monitoring;
+        // A module that waits for a stalled disk is not to blame.
+        if (storage.diskMonitor.health().currentStall().isEmpty()) {
+            monitoring.executions.sample(published.snapshot().viewTimer());
+        }
+        monitoring.executionLog.report(monitoring.executions.notices());
     }
 
     private void searchOwnerKeys(NodeConfig config, Resources resources) {

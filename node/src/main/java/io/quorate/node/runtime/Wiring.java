@@ -60,7 +60,7 @@ final class Wiring {
         this.signer = dialSigner(scheme).map(resources::add);
         TimerThread events = resources.add(TimerThread.named("events"));
         this.monitoring = new MonitoringWiring(node, storage, signer, resources);
-        this.execution = new ChainWiring(node, loaded, scheme, storage, monitoring.instruments);
+        this.execution = new ChainWiring(node, loaded, scheme, storage, monitoring);
         this.peers = new PeerWiring(node, storage.keys, storage.store, execution, monitoring.names, resources);
         this.clients = new ClientWiring(node, storage.store, execution, monitoring.health, events);
         this.maintenance = resources.add(createMaintenance());

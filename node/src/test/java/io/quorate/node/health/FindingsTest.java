@@ -229,6 +229,14 @@ class FindingsTest {
     }
 
     @Test
+    void aNodeThatIsStuckInAModuleGivesNoOtherAdviceOnItsStall() {
+        node.progress = Progress.STALLED;
+        node.warnings.add(FindingCode.STUCK.found("in dice", "fix dice"));
+
+        assertThat(node.found("stuck", "stalled")).containsOnlyOnce(" => ").contains("fix dice");
+    }
+
+    @Test
     void aFullLinkIsReportedWithItsSpeed() {
         node.congestion = Optional.of(new UplinkGauge.Congestion(46.6, OptionalInt.empty()));
         assertThat(node.found("uplink")).contains("is full at about 47 Mbit/s => set --uplink to what the link sends");

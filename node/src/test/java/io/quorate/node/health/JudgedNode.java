@@ -54,6 +54,7 @@ final class JudgedNode {
     final Map<String, Long> floods = new TreeMap<>();
     final Map<PublicKey, ValidatorAccount> accounts = new TreeMap<>();
     final Map<PublicKey, PeerNetwork.Ban> bans = new TreeMap<>();
+    final List<Finding> warnings = new ArrayList<>();
     final List<Isolated> isolated = new ArrayList<>();
     final List<MissingBlock> missingBlocks = new ArrayList<>();
     final List<ReceivedRefusals.Refused> refusals = new ArrayList<>();
@@ -169,7 +170,7 @@ final class JudgedNode {
                 congestion,
                 headroom,
                 certificate,
-                List.of());
+                warnings);
     }
 
     /** Asserts that exactly these codes are found, in this order, and returns all texts and remedies. */

@@ -424,7 +424,7 @@ public final class SignedCalls {
         }
         if (completion instanceof Completion.TimedOut) {
             lookup.remember(id, transaction.expiry());
-            RpcError error = TransactionMethods.timedOut(id, timeout(caller))
+            RpcError error = TransactionMethods.timedOut(id, timeout(caller), node.whyLeftOut(id))
                     .with("expiryMillis", transaction.expiry().millis());
             return new Failed(transaction.operations().size() == 1 ? error : error.with("operation", index));
         }

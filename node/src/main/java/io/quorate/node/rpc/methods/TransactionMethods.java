@@ -207,12 +207,14 @@ final class TransactionMethods {
     }
 
     /** The error for a transaction that was not final in time. */
-    static RpcError timedOut(TransactionId id, Duration limit) {
-        return RpcError.of(
+    static RpcError timedOut(TransactionId id, Duration limit, Optional<String> leftOut) {
+        RpcError error = RpcError.of(
                         ErrorCode.NOT_FINAL_IN_TIME,
-                        "not finalized within " + limit.toMillis()
-                                + " ms; the transaction may still execute: check with tx.wait")
+                        "not finalized within " + limit.toMillis() + " ms"
+                                + leftOut.map(": "::concat).orElse("")
+                                + "; the transaction may still execute: check with tx.wait")
                 .with("txId", id.toString());
+        return leftOut.map(why -> error.with("leftOut", why)).orElse(error);
     }
 
     /** The error for a call that cannot wait because too many do. */
@@ -239,10 +241,11 @@ final class TransactionMethods {
                 Optional.of(found.index()),
                 Optional.of(ReceiptView.of(found.result(), node.chain().schemas())),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
-    private static Report reportOf(TransactionId id, Finding finding, Optional<AsOf> asOf) {
+    private Report reportOf(TransactionId id, Finding finding, Optional<AsOf> asOf) {
         return new Report(
                 id,
                 finding.status(),
@@ -251,6 +254,7 @@ final class TransactionMethods {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(finding.reason()),
-                asOf);
+                asOf,
+                finding.status() == TransactionStatus.EXECUTED ? Optional.empty() : node.whyLeftOut(id));
     }
 }

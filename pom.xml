@@ -65,6 +65,8 @@
     <accp.version>2.5.0</accp.version>
     <!-- 4.37 generates code that falls through the cases of a switch, which -Xlint and -Werror refuse. -->
     <protobuf.version>4.36.2</protobuf.version>
+    <!-- Its results are those of modules, so it changes only with a new version of the rules for jars. -->
+    <re2j.version>1.9</re2j.version>
     <gson.version>2.15.0</gson.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <netty.version>4.2.22.Final</netty.version>
@@ -374,6 +376,12 @@
         <artifactId>benchmarks</artifactId>
         <version>${project.version}</version>
         <scope>test</scope>
+      </dependency>
+      <!-- The regular expressions of modules, which take linear time. -->
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>${re2j.version}</version>
       </dependency>
       <!-- HTTP for clients. It starts 0.15 s sooner than the platform's client, and has no dependencies. -->
       <dependency>

@@ -5,8 +5,8 @@
   <artifactId>escrow</artifactId>
   <version>1</version>
   <properties>
-    <!-- A node refuses a module whose classes are newer. -->
-    <maven.compiler.release>17</maven.compiler.release>
+    <!-- New chains and upgrades take only modules for this version. -->
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Genesis names the jar by its hash, so the same sources must give the same jar. -->
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>

@@ -9,6 +9,7 @@ import io.quorate.chain.proto.ChainProto;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.ChainRules;
 import io.quorate.chain.window.TransactionWindow;
+import io.quorate.chain.work.WorkMeter;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.MerkleState;
@@ -165,11 +166,12 @@ final class InclusionRules {
             return Optional.of(tooLong(transaction));
         }
         try {
+            WorkMeter meter = new WorkMeter(Chain.MAX_TRANSACTION_WORK);
             for (byte[] bytes : transaction.operations()) {
                 ChainProto.Operation operation = Operation.envelope(bytes);
                 valid.accept(
                         operation.getModule(),
-                        router.decode(operation, transaction.operations().size() == 1));
+                        router.decode(operation, transaction.operations().size() == 1, meter));
             }
             return Optional.empty();
         } catch (IllegalArgumentException e) {

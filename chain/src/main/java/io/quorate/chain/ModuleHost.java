@@ -17,6 +17,7 @@ import io.quorate.chain.state.OnlyOperation;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.store.TableReader;
 import io.quorate.chain.store.TableStore;
+import io.quorate.chain.work.WorkMeter;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.types.BlockTime;
@@ -47,6 +48,9 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
     /** The causes of an exception can form a cycle. */
     private static final int MAX_CAUSES = 100;
 
+    /** For a metered module's own computation at genesis, whose settings may be large. Its writes are not counted there. */
+    private static final long MAX_GENESIS_WORK = 10 * Chain.MAX_BLOCK_WORK;
+
     static <S extends Message, C extends Message, R extends Message, Q extends Message> ModuleHost<S, C, R, Q> of(
             ChainModule<S, C, R, Q> module, ModuleSpec spec, ChainRules rules, ModuleErrors errors) {
         ModuleSchema<S, C, R, Q> schema = module.schema();
@@ -55,7 +59,7 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
                     module,
                     schema,
                     unlessFaulted(module, () -> schema.decodeSettings(spec.settings())),
-                    List.copyOf(module.prepaidCalls()),
+                    List.copyOf(metered(module, new WorkMeter(Chain.MAX_BLOCK_WORK), module::prepaidCalls)),
                     rules,
                     errors);
         } catch (Error e) {
@@ -66,7 +70,10 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
 
     void initialize(Overlay state) {
         try {
-            module.initialize(new TableStore(state, schema), settings);
+            metered(module, new WorkMeter(MAX_GENESIS_WORK), () -> {
+                module.initialize(new TableStore(state, schema), settings);
+                return true;
+            });
         } catch (IllegalArgumentException | RejectedException e) {
             throw new IllegalArgumentException(
                     "module " + schema.name() + " rejects its settings: " + e.getMessage(), e);
@@ -86,13 +93,19 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
     }
 
     /** Decodes and checks a call, as {@link Router#decode}. */
-    Router.Call decode(ByteString encoded) {
+    Router.Call decode(ByteString encoded, WorkMeter meter) {
         C call;
         try {
             call = unlessFaulted(module, () -> Encoding.decodeStrictly(schema.call(), encoded));
-            module.check(call);
+            metered(module, meter, () -> {
+                module.check(call);
+                return true;
+            });
         } catch (Exception | Error e) {
             rethrowMachineFault(errors, schema.name(), "check", e);
+            if (meter.isExhausted()) {
+                throw ChainFailures.WORK_LIMIT_EXCEEDED.reject(Chain.MAX_TRANSACTION_WORK);
+            }
             if (e instanceof IllegalArgumentException || e instanceof RejectedException) {
                 throw e;
             }
@@ -194,7 +207,7 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
     private <T> T run(ExecutionScope scope, String method, Supplier<T> code) {
         T value;
         try {
-            value = unlessFaulted(module, code);
+            value = unlessFaulted(module, () -> metered(module, scope.meter(), code));
         } catch (Exception | Error e) { // other JVM languages throw checked exceptions without declaring them
             rethrowMachineFault(errors, schema.name(), method, e);
             scope.rethrow();
@@ -202,6 +215,10 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
         }
         scope.rethrow();
         return value;
+    }
+
+    private static <T> T metered(ChainModule<?, ?, ?, ?> module, WorkMeter meter, Supplier<T> code) {
+        return module instanceof JarModule jar ? jar.metered(meter, code) : code.get();
     }
 
     /** Runs code of a module or of its messages. A fault that the code has caught takes the place of its outcome. */
@@ -214,8 +231,8 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
     }
 
     static void rethrowRecordedFault(ChainModule<?, ?, ?, ?> module) {
-        if (module instanceof FaultRecorder recorder) {
-            recorder.rethrowFault();
+        if (module instanceof JarModule jar) {
+            jar.rethrowFault();
         }
     }
 

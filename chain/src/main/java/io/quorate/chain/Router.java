@@ -157,10 +157,11 @@ final class Router implements ModuleChecks {
      * Decodes an operation, and checks it without state.
      *
      * @param alone whether it is the only one of its transaction
+     * @param meter is charged for the check of a metered module
      * @throws IllegalArgumentException if it is malformed
      * @throws RejectedException if it fails for another reason
      */
-    Call decode(ChainProto.Operation operation, boolean alone) {
+    Call decode(ChainProto.Operation operation, boolean alone, WorkMeter meter) {
         switch (operation.getModule()) {
             case StakingCalls.MODULE -> {
                 StakingProto.Call call = StakingCalls.decode(operation.getCall());
@@ -191,7 +192,7 @@ final class Router implements ModuleChecks {
             default -> {
                 return host(operation.getModule())
                         .orElseThrow(ChainFailures.UNKNOWN_MODULE::reject)
-                        .decode(operation.getCall());
+                        .decode(operation.getCall(), meter);
             }
         }
     }

@@ -60,7 +60,7 @@ final class TransactionExecutor {
             scope.meter().charge(Price.OPERATION);
             scope.meter().charge(Price.BYTE_READ, operation.length);
             try {
-                calls.add(router.decode(Operation.envelope(operation), operations.size() == 1));
+                calls.add(router.decode(Operation.envelope(operation), operations.size() == 1, scope.meter()));
             } catch (IllegalArgumentException e) {
                 throw ChainFailures.MALFORMED_OPERATION.reject();
             }

@@ -1,6 +1,7 @@
 package io.quorate.testkit;
 
 import com.google.protobuf.ByteString;
+import io.quorate.api.module.ClassPathModules;
 import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.governance.Governance;
 import io.quorate.chain.governance.OwnerRequests;
@@ -145,7 +146,8 @@ final class Consortium {
             return refusal;
         }
 
-        chain.install(Stream.concat(before.stream(), Stream.of(module)).toList());
+        chain.install(Stream.concat(before.stream(), Stream.of(ClassPathModules.metered(module)))
+                .toList());
         Operation ready = Governance.declareReady(Proposals.id(proposal));
         chain.lastBlockOfEpoch(validators()
                 .map(member -> chain.transaction(reservedKey(member), ready))

@@ -146,9 +146,6 @@ final class MemoryChain {
     private Execution commit(Height at, Supplier<Application.Outcome> block) {
         exceptions.clear();
         Execution first = valid(block.get());
-        for (long millis = System.currentTimeMillis(); System.currentTimeMillis() == millis; ) {
-            Thread.onSpinWait();
-        }
         Divergence.between(at, first, valid(block.get()), chain.schemas()).ifPresent(violation -> {
             throw new AssertionError("a module is not deterministic: " + violation.getMessage());
         });

@@ -2,6 +2,7 @@ package io.quorate.testkit;
 
 import com.google.protobuf.Message;
 import io.quorate.api.application.Applications;
+import io.quorate.api.module.ClassPathModules;
 import io.quorate.chain.ModuleErrors;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.StateReader;
@@ -39,6 +40,8 @@ import org.junit.jupiter.api.DynamicTest;
  *             .seeds(3);
  * }
  * </code></pre>
+ *
+ * <p>The module is checked and metered as by {@link ModuleTester}.
  *
  * <p>A sender is a member, such as {@code alice}, or an instance, such as {@code alice/ci}. The cluster admits or
  * registers it before its first transaction.
@@ -85,7 +88,10 @@ public final class ModuleCluster {
     /** A cluster with these settings, and calls with random fields. */
     public static <S extends Message> ModuleCluster of(ChainModule<S, ?, ?, ?> module, S settings) {
         return new ModuleCluster(
-                module, module.schema().spec(settings), new RandomCalls(List.of(module.schema())), state -> {});
+                ClassPathModules.metered(module),
+                module.schema().spec(settings),
+                new RandomCalls(List.of(module.schema())),
+                state -> {});
     }
 
     /** The same with this workload in place of the previous one. */

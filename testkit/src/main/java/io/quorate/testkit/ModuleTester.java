@@ -1,6 +1,7 @@
 package io.quorate.testkit;
 
 import com.google.protobuf.Message;
+import io.quorate.api.module.ClassPathModules;
 import io.quorate.chain.Chain;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
@@ -29,10 +30,11 @@ import java.util.stream.Stream;
  * assertEquals(1, counter.call("alice", StringValue.of("visits")).getValue());
  * }</pre>
  *
- * <p>Each transaction is a block, one second after the last. Every block is executed twice, in different milliseconds
- * of the real clock; a difference fails the test and names the first key that differs. So does an exception in
- * {@code beginBlock}. Run the test with assertions enabled, as Maven and Gradle do by default, because nodes enable
- * them in modules.
+ * <p>The tester checks and meters the module's classes as a node does its jar, and runs a new instance of them. So the
+ * module needs a constructor without parameters, and only its messages are the test's own classes.
+ *
+ * <p>Each transaction is a block, one second after the last. Every block is executed twice; a difference fails the test
+ * and names the first key that differs. So does an exception or an exhausted limit in {@code beginBlock}.
  *
  * <p>The chain is a production chain of the members that the test names. A sender is the name of a key: a member's name
  * for its first operator key, the name of an {@linkplain #addOperatorKey added operator key}, or the full name of a
@@ -62,7 +64,7 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
     /**
      * Starts a chain of these members, each a validator with a stake of 100, with these settings.
      *
-     * @throws IllegalArgumentException if the module rejects the settings, or no member is named
+     * @throws IllegalArgumentException if the module breaks the rules for modules or rejects the settings, or no member is named
      */
     public static <S extends Message, C extends Message, R extends Message, Q extends Message> ModuleTester<C, R, Q> of(
             ChainModule<S, C, R, Q> module, S settings, String... members) {
@@ -76,7 +78,7 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
                 Stream.of(members)
                         .map(member -> Consortium.founder(scheme, member))
                         .toList(),
-                module,
+                ClassPathModules.metered(module),
                 module.schema().spec(settings));
         return new ModuleTester<>(module.schema(), chain, new Consortium(chain));
     }

@@ -1,76 +1,22 @@
 package io.quorate.testkit;
 
+import static io.quorate.testkit.Notes.NOTES;
+import static io.quorate.testkit.Notes.TEXT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.BoolValue;
-import com.google.protobuf.Message;
 import com.google.protobuf.StringValue;
-import io.quorate.chain.module.CallContext;
-import io.quorate.chain.module.ChainModule;
-import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Operation;
-import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.Result;
-import io.quorate.chain.module.Store;
-import io.quorate.chain.module.Table;
 import io.quorate.protocol.port.Application.Event;
-import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** A test changes the members and the modules of its chain, and a module sees these changes. */
 class MembersAndUpgradesTest {
-    private static final StringValue TEXT = StringValue.getDefaultInstance();
-    private static final Table<StringValue> NOTES = Table.sorted("notes", "notes", TEXT);
-
     private final ModuleTester<StringValue, StringValue, StringValue> notes =
-            ModuleTester.of(Notes.version(1), StringValue.of("old"), "alice", "bob", "carol");
-
-    /**
-     * A call writes the key {@code member/call}, and returns the version, the setting and all keys of the member. A
-     * query says whether a member is expelled.
-     */
-    private record Notes(int version, Table<StringValue> table, Consumer<Store> migration)
-            implements ChainModule<StringValue, StringValue, StringValue, StringValue> {
-        static Notes version(int version) {
-            return new Notes(version, NOTES, store -> {});
-        }
-
-        @Override
-        public ModuleSchema<StringValue, StringValue, StringValue, StringValue> schema() {
-            return ModuleSchema.of(table.module(), version, TEXT, TEXT, TEXT, TEXT)
-                    .withTables(table);
-        }
-
-        @Override
-        public void initialize(Store store, StringValue settings) {
-            store.put(table, "initialized", settings);
-        }
-
-        @Override
-        public void migrate(Store store, int fromVersion) {
-            store.put(table, "migrated", StringValue.of("from " + fromVersion));
-            migration.accept(store);
-        }
-
-        @Override
-        public StringValue execute(CallContext context, StringValue call) {
-            context.put(table, context.member() + "/" + call.getValue(), call);
-            String keys = context.scanPrefix(table, context.member() + "/", 10).stream()
-                    .map(Map.Entry::getKey)
-                    .collect(Collectors.joining(" "));
-            return StringValue.of(
-                    version + " " + context.settings(StringValue.class).getValue() + ": " + keys);
-        }
-
-        @Override
-        public Message query(ReadContext context, StringValue member) {
-            return BoolValue.of(context.isExpelled(member.getValue()));
-        }
-    }
+            ModuleTester.of(new Notes.First(), StringValue.of("old"), "alice", "bob", "carol");
 
     private String write(String sender, String name) {
         return notes.call(sender, StringValue.of(name)).getValue();
@@ -125,7 +71,7 @@ class MembersAndUpgradesTest {
         notes.expelMember("alice");
         notes.expelMember("carol");
         notes.expelMember("dave");
-        notes.upgrade(Notes.version(2));
+        notes.upgrade(new Notes.Second());
 
         assertThat(write("bob", "a")).startsWith("2 ");
         assertThatThrownBy(() -> notes.expelMember("bob")).hasMessageStartingWith("LAST_VALIDATOR");
@@ -149,13 +95,13 @@ class MembersAndUpgradesTest {
     void anUpgradeMigratesTheEntriesAndKeepsTheSettingsUnlessItHasNewOnes() {
         write("alice", "a");
 
-        notes.upgrade(Notes.version(2));
+        notes.upgrade(new Notes.Second());
 
         assertThat(notes.events()).extracting(Event::name).containsExactly("governance.upgrade.applied");
         assertThat(notes.state().get(NOTES, "migrated")).contains(StringValue.of("from 1"));
         assertThat(write("alice", "b")).isEqualTo("2 old: alice/a alice/b");
 
-        notes.upgrade(Notes.version(5), StringValue.of("new"));
+        notes.upgrade(new Notes.Fifth(), StringValue.of("new"));
 
         assertThat(notes.state().get(NOTES, "migrated")).contains(StringValue.of("from 2"));
         assertThat(write("bob", "a")).isEqualTo("5 new: bob/a");
@@ -163,52 +109,43 @@ class MembersAndUpgradesTest {
 
     @Test
     void anUpgradeAddsAModuleBesideTheFirst() {
-        Table<StringValue> table = Table.sorted("more", "notes", TEXT);
+        var more = notes.upgrade(new Notes.Other(), StringValue.of("other"));
 
-        var more = notes.upgrade(new Notes(3, table, store -> {}), StringValue.of("other"));
-
-        assertThat(more.state().get(table, "initialized")).contains(StringValue.of("other"));
+        assertThat(more.state().get(Notes.MORE, "initialized")).contains(StringValue.of("other"));
         assertThat(more.call("alice", StringValue.of("a")).getValue()).isEqualTo("3 other: alice/a");
         assertThat(write("alice", "b")).isEqualTo("1 old: alice/b");
     }
 
     @Test
     void aFailedUpgradeChangesNothingAndACorrectedOneMayFollow() {
-        Notes throwing = new Notes(2, NOTES, store -> store.get(NOTES, "absent").orElseThrow());
-        Notes endless = new Notes(2, NOTES, store -> {
-            for (long number = 0; ; number++) {
-                store.put(NOTES, Table.sortable(number), TEXT);
-            }
-        });
+        Notes throwing = new Notes.Throwing();
 
         assertThat(notes.upgradeFails(throwing)).isEqualTo("MODULE_ERROR");
-        assertThat(notes.upgradeFails(endless)).isEqualTo("WORK_LIMIT_EXCEEDED");
-        assertThat(notes.upgradeFails(Notes.version(1))).isEqualTo("INVALID_UPGRADE");
+        assertThat(notes.upgradeFails(new Notes.Endless())).isEqualTo("WORK_LIMIT_EXCEEDED");
+        assertThat(notes.upgradeFails(new Notes.Spinning())).isEqualTo("WORK_LIMIT_EXCEEDED");
+        assertThat(notes.upgradeFails(new Notes.First())).isEqualTo("INVALID_UPGRADE");
         assertThatThrownBy(() -> notes.upgrade(throwing)).hasCauseInstanceOf(NoSuchElementException.class);
         assertThat(notes.state().get(NOTES, "migrated")).isEmpty();
         assertThat(write("alice", "a")).startsWith("1 ");
 
-        assertThatThrownBy(() -> notes.upgradeFails(Notes.version(2))).hasMessageContaining("but succeeded");
+        assertThatThrownBy(() -> notes.upgradeFails(new Notes.Second())).hasMessageContaining("but succeeded");
         assertThat(write("alice", "a")).startsWith("2 ");
     }
 
     @Test
     void anUpgradeCannotChangeWhetherATableIsSorted() {
         write("alice", "a");
-        Table<StringValue> unsorted = Table.of("notes", "notes", TEXT);
 
-        assertThat(notes.upgradeFails(new Notes(2, unsorted, store -> {}))).isEqualTo("TABLE_KIND_CHANGED");
+        assertThat(notes.upgradeFails(new Notes.SecondUnsorted())).isEqualTo("TABLE_KIND_CHANGED");
         assertThat(write("alice", "b")).isEqualTo("1 old: alice/a alice/b");
 
-        ModuleTester<?, ?, ?> plain = ModuleTester.of(new Notes(1, unsorted, store -> {}), TEXT, "alice");
-        assertThat(plain.upgradeFails(Notes.version(2))).isEqualTo("TABLE_KIND_CHANGED");
+        ModuleTester<?, ?, ?> plain = ModuleTester.of(new Notes.FirstUnsorted(), TEXT, "alice");
+        assertThat(plain.upgradeFails(new Notes.Second())).isEqualTo("TABLE_KIND_CHANGED");
     }
 
     @Test
     void aMigrationThatIsNotDeterministicFailsTheTest() {
-        Notes clock =
-                new Notes(2, NOTES, store -> store.put(NOTES, "when", StringValue.of("" + System.currentTimeMillis())));
-
-        assertThatThrownBy(() -> notes.upgrade(clock)).hasMessageContainingAll("not deterministic", "notes/notes/when");
+        assertThatThrownBy(() -> notes.upgrade(new Notes.Clock()))
+                .hasMessageContainingAll("Notes.java:", "System.currentTimeMillis()");
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.api.module;
 
 import com.google.protobuf.Message;
-import io.quorate.chain.FaultRecorder;
+import io.quorate.chain.JarModule;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.ModuleSchema;
@@ -9,19 +9,26 @@ import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.module.Store;
 import io.quorate.chain.module.WriteContext;
+import io.quorate.chain.work.WorkMeter;
 import io.quorate.protocol.types.BlockTime;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 
-/** A module from a jar. Each of its methods runs with the jar's loader as the context class loader. Thread-safe. */
+/** A module from a jar. Its loader runs each of its methods. Thread-safe. */
 record IsolatedModule<S extends Message, C extends Message, R extends Message, Q extends Message>(
-        ChainModule<S, C, R, Q> module, ModuleSchema<S, C, R, Q> schema, JarLoader loader)
-        implements ChainModule<S, C, R, Q>, FaultRecorder {
+        ChainModule<S, C, R, Q> module, ModuleSchema<S, C, R, Q> schema, ModuleLoader loader)
+        implements ChainModule<S, C, R, Q>, JarModule {
 
     static <S extends Message, C extends Message, R extends Message, Q extends Message> ChainModule<S, C, R, Q> of(
-            ChainModule<S, C, R, Q> module, JarLoader loader) {
+            ChainModule<S, C, R, Q> module, ModuleLoader loader) {
         return new IsolatedModule<>(
                 module, Objects.requireNonNull(loader.call(module::schema), "schema() returned null"), loader);
+    }
+
+    @Override
+    public <T> T metered(WorkMeter meter, Supplier<T> code) {
+        return loader.metered(meter, code);
     }
 
     @Override

@@ -1,7 +1,11 @@
 package io.quorate.api.module;
 
+import io.quorate.api.module.rules.JarClasses;
+import io.quorate.api.module.rules.SharedClasses;
+import io.quorate.api.module.rules.WithdrawnClassError;
+import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.work.WorkMeter;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
@@ -9,52 +13,40 @@ import java.net.URI;
 import java.net.URL;
 import java.net.URLConnection;
 import java.net.URLStreamHandler;
-import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Loads classes and resources from a jar in memory, so that a node runs the bytes that it hashed even if the file is
- * rebuilt. Besides the jar, its classes see only the JDK and the {@link SharedClasses}, so the libraries of the node
- * cannot change a module's results. See ledger.md, Modules in jars. Thread-safe.
- */
-final class JarLoader extends ClassLoader {
-    /** The class file version of Java 17. A newer class would run on some nodes and fail on others. */
-    private static final int MAX_CLASS_VERSION = 61;
-
-    private static final int CLASS_VERSION_OFFSET = 6;
-
+/** Loads the classes and resources of an unmetered jar as they are. Chains that began before 0.8.0 may have such jars. Thread-safe. */
+final class JarLoader extends ModuleLoader {
     private final Map<String, byte[]> entries;
     private volatile @Nullable WithdrawnClassError fault;
 
-    /** Creates a loader for the result of {@link #unpack}, which several loaders may share. */
+    /** Creates a loader for the files of a jar, which several loaders may share. */
     JarLoader(Map<String, byte[]> entries) {
-        super(ClassLoader.getPlatformClassLoader());
         this.entries = entries;
-        // The options -ea and -da of one node must not decide whether a call fails.
-        clearAssertionStatus();
-        setDefaultAssertionStatus(true);
     }
 
-    /** Reads the files in a jar, by name. */
-    static Map<String, byte[]> unpack(byte[] jar) throws IOException {
-        Map<String, byte[]> entries = new HashMap<>();
-        try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(jar))) {
-            for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
-                entries.put(entry.getName(), in.readAllBytes());
+    @Override
+    List<ChainModule<?, ?, ?, ?>> modules() {
+        List<ChainModule<?, ?, ?, ?>> modules = new ArrayList<>();
+        run(() -> {
+            for (ChainModule<?, ?, ?, ?> module : ServiceLoader.load(ChainModule.class, this)) {
+                modules.add(IsolatedModule.of(module, this));
             }
-        }
-        if (entries.isEmpty()) {
-            throw new IOException("it is not a jar");
-        }
-        return Collections.unmodifiableMap(entries);
+        });
+        return modules;
+    }
+
+    @Override
+    public <T> T metered(WorkMeter meter, Supplier<T> code) {
+        return code.get();
     }
 
     /**
@@ -63,6 +55,7 @@ final class JarLoader extends ClassLoader {
      *
      * @throws WithdrawnClassError in place of any other outcome, as {@link #rethrowFault}
      */
+    @Override
     <T> T call(Supplier<T> code) {
         Thread thread = Thread.currentThread();
         ClassLoader previous = thread.getContextClassLoader();
@@ -79,19 +72,12 @@ final class JarLoader extends ClassLoader {
      * Throws if this loader was ever asked for a withdrawn class. The module may have caught the error and remembered
      * that in a field, so no later outcome of its classes can be trusted either.
      */
-    void rethrowFault() {
+    @Override
+    public void rethrowFault() {
         WithdrawnClassError recorded = fault;
         if (recorded != null) {
             throw recorded;
         }
-    }
-
-    /** As {@link #call}, for code without a result. */
-    void run(Runnable code) {
-        call(() -> {
-            code.run();
-            return true;
-        });
     }
 
     @Override
@@ -109,8 +95,8 @@ final class JarLoader extends ClassLoader {
         if (bytes == null) {
             throw new ClassNotFoundException(name);
         }
-        if (bytes.length >= CLASS_VERSION_OFFSET + Character.BYTES
-                && ByteBuffer.wrap(bytes).getChar(CLASS_VERSION_OFFSET) > MAX_CLASS_VERSION) {
+        // This failure is a result that blocks may have recorded.
+        if (JarClasses.version(bytes) > JarClasses.UNMETERED_VERSION) {
             throw new UnsupportedClassVersionError(name + " was compiled for a newer version than Java 17");
         }
         return defineClass(name, bytes, 0, bytes.length);

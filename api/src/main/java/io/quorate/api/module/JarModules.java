@@ -68,7 +68,7 @@ final class JarModules implements ModuleSource {
             try {
                 return jar.load();
             } catch (IllegalArgumentException e) {
-                broken.put(jar, String.valueOf(e.getMessage()));
+                broken.put(jar, String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
                 return List.of();
             }
         });

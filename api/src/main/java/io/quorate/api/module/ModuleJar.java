@@ -1,5 +1,11 @@
 package io.quorate.api.module;
 
+import io.quorate.api.module.rules.JarClasses;
+import io.quorate.api.module.rules.JarReferences;
+import io.quorate.api.module.rules.MeteredCode;
+import io.quorate.api.module.rules.Refusal;
+import io.quorate.api.module.rules.RefusedJarException;
+import io.quorate.api.module.rules.WithdrawnClassError;
 import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
@@ -10,11 +16,10 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.protocol.types.ModuleSpec;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
+import java.util.concurrent.Callable;
 
 /** A jar of modules, read into memory. None of its code runs before {@link #load}. Thread-safe. */
 public final class ModuleJar {
@@ -24,8 +29,15 @@ public final class ModuleJar {
     private final byte[] bytes;
     private final Hash hash;
 
-    /** The unpacked files, which all class loaders of this jar share; empty before the first is created. */
-    private Map<String, byte[]> entries = Map.of();
+    /** What all class loaders of this jar share; empty before the first is created. */
+    private Optional<Code> code = Optional.empty();
+
+    /** @param metered empty if the jar is not metered */
+    private record Code(Map<String, byte[]> entries, Optional<MeteredCode> metered) {
+        JarClasses classes() {
+            return new JarClasses(name -> Optional.ofNullable(entries.get(name)));
+        }
+    }
 
     private ModuleJar(Path file, byte[] bytes) {
         this.file = file;
@@ -57,25 +69,50 @@ public final class ModuleJar {
     }
 
     /**
-     * Creates the jar's modules by {@link ServiceLoader}, in a new class loader. They run without a sandbox.
+     * Unpacks the jar and, if it is metered, checks its code against the rules for modules. It runs none of that code.
      *
-     * @throws IllegalArgumentException with one line for the operator, if there is none, or if one cannot be created or
-     *     refers to a withdrawn class
+     * @throws IllegalArgumentException for the operator, with a further line for each place that breaks a rule
+     */
+    public ModuleJar check() {
+        code();
+        return this;
+    }
+
+    /**
+     * Whether the jar is checked and metered, which it is if a module's class is newer than Java 17.
+     *
+     * @throws IllegalArgumentException as {@link #check}
+     */
+    public boolean isMetered() {
+        return code().metered().isPresent();
+    }
+
+    /**
+     * Lists the calls whose results may depend on the version of Java. A metered jar has none.
+     *
+     * @throws IllegalArgumentException as {@link #check}
+     */
+    public List<Refusal> callsDependingOnJava() {
+        return isMetered()
+                ? List.of()
+                : explained(file.toString(), () -> MeteredCode.dependingOnJava(code().classes()));
+    }
+
+    /**
+     * Creates the jar's modules, in a new class loader.
+     *
+     * @throws IllegalArgumentException as {@link #check}, and if there is no module, or if one cannot be created or refers
+     *     to a withdrawn class
      */
     public List<ChainModule<?, ?, ?, ?>> load() {
-        List<ChainModule<?, ?, ?, ?>> modules = new ArrayList<>();
-        try {
-            JarLoader loader = new JarLoader(entries());
-            loader.run(() -> {
-                for (ChainModule<?, ?, ?, ?> module : ServiceLoader.load(ChainModule.class, loader)) {
-                    modules.add(IsolatedModule.of(module, loader));
-                }
-            });
-        } catch (IOException e) {
-            throw new IllegalArgumentException("cannot load " + file + ": " + e.getMessage(), e);
-        } catch (Error | RuntimeException e) {
-            throw new IllegalArgumentException("cannot load " + file + ": " + explain(e), e);
-        }
+        Code unpacked = code();
+        List<ChainModule<?, ?, ?, ?>> modules = explained(file.toString(), () -> {
+            if (unpacked.metered().isPresent()) {
+                return new MeteredLoader(unpacked.metered().get(), Optional.empty()).modules();
+            }
+            JarReferences.check(unpacked.classes());
+            return new JarLoader(unpacked.entries()).modules();
+        });
         if (modules.isEmpty()) {
             throw new IllegalArgumentException(
                     file + " has no module: name its class in META-INF/services/" + ChainModule.class.getName());
@@ -83,13 +120,26 @@ public final class ModuleJar {
         return modules;
     }
 
-    private synchronized Map<String, byte[]> entries() throws IOException {
-        if (entries.isEmpty()) {
-            Map<String, byte[]> unpacked = JarLoader.unpack(bytes);
-            JarReferences.check(unpacked);
-            entries = unpacked;
+    private synchronized Code code() {
+        code = code.or(() -> Optional.of(explained(file.toString(), () -> {
+            Code plain = new Code(JarFiles.unpack(bytes), Optional.empty());
+            JarClasses classes = plain.classes();
+            return classes.isMetered()
+                    ? new Code(plain.entries(), Optional.of(MeteredCode.of(classes, classes.modules())))
+                    : plain;
+        })));
+        return code.orElseThrow();
+    }
+
+    /** Runs a step of loading, and turns whatever it throws into a message for the operator. */
+    static <T> T explained(String source, Callable<T> step) {
+        try {
+            return step.call();
+        } catch (IOException | RefusedJarException e) {
+            throw new IllegalArgumentException("cannot load " + source + ": " + e.getMessage(), e);
+        } catch (Error | Exception e) {
+            throw new IllegalArgumentException("cannot load " + source + ": " + explain(e), e);
         }
-        return entries;
     }
 
     /** The entry of genesis for one of its modules, with the default settings. */
@@ -107,7 +157,7 @@ public final class ModuleJar {
             return String.valueOf(failure.getMessage());
         }
         if (failure instanceof UnsupportedClassVersionError) {
-            return "it was built for a newer Java: compile it with --release 17";
+            return "a library in it is newer than its module: compile the module with --release 25";
         }
         if (failure instanceof ClassNotFoundException) {
             return "the class " + failure.getMessage() + " is missing: put the module's libraries into its jar";

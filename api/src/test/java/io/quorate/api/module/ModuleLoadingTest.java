@@ -179,7 +179,7 @@ class ModuleLoadingTest {
 
     @ParameterizedTest
     @CsvSource({
-        "Newer, compile it with --release 17",
+        "Newer, compile it with --release 25",
         "Tiny$Throwing, NumberFormatException",
         "Tiny$Invalid, must be at least 1",
         "Tiny$Asserting, AssertionError: to do",

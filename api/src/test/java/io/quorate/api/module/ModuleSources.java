@@ -21,7 +21,12 @@ final class ModuleSources {
 
     /** Compiles for Java 17 against the class path of the test, and writes the classes into a directory. */
     static void compile(Path classes, Path... sources) {
-        List<String> arguments = new ArrayList<>(List.of("-proc:none", "--release", "17", "-d", classes.toString()));
+        compile(17, classes, sources);
+    }
+
+    static void compile(int release, Path classes, Path... sources) {
+        List<String> arguments =
+                new ArrayList<>(List.of("-proc:none", "-nowarn", "--release", "" + release, "-d", classes.toString()));
         arguments.addAll(List.of("-cp", System.getProperty("java.class.path")));
         for (Path source : sources) {
             arguments.add(source.toString());

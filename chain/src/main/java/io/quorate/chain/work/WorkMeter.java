@@ -54,6 +54,14 @@ public final class WorkMeter {
         used += count * price.units();
     }
 
+    /** As {@link #charge(Price, long)} for {@link Price#COMPUTATION}, without a division. Metered code calls it for every few instructions. */
+    public void chargeComputation(long units) {
+        if (exhausted || units < 0 || units > limit - used) {
+            charge(Price.COMPUTATION, units);
+        }
+        used += units;
+    }
+
     /** Charges for an event and the bytes of its fields, as {@link #charge(Price, long)}. */
     public void charge(Event event) {
         charge(Price.EVENT);

@@ -67,12 +67,13 @@ public final class Chains {
     }
 
     /**
-     * Reads the jar of a module.
+     * Reads and checks the jar of a module, without running it.
      *
-     * @throws OperatorException if it cannot be read
+     * @throws OperatorException if it cannot be read, or breaks the rules for modules
      */
     public static ModuleJar jar(Path file) {
-        return FileErrors.explain("cannot read module " + file, () -> ModuleJar.read(file));
+        ModuleJar jar = FileErrors.explain("cannot read module " + file, () -> ModuleJar.read(file));
+        return OperatorException.check("", jar::check);
     }
 
     /** Whether a text can only be the path of a genesis file. */

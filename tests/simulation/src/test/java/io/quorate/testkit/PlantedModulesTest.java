@@ -10,32 +10,30 @@ import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.ModuleSchema;
+import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.Table;
+import io.quorate.chain.module.WriteContext;
 import io.quorate.protocol.port.Application.Event;
+import io.quorate.simulator.scheme.SimulatedScheme;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** The kit passes a deterministic module, and catches three that are not. */
+/** The kit passes a sound module, refuses one that breaks the rules, and shows the failures of the others. */
 @Tag("simulation")
 @Tag("full")
-@Execution(ExecutionMode.SAME_THREAD) // The tests share a counter.
 class PlantedModulesTest {
-    private static final Table<StringValue> NOTES = Table.sorted("notes", "notes", StringValue.getDefaultInstance());
-    private static long counter;
+    /** Writes three keys, of which the last two get a value that a subclass computes. */
+    static class Notes implements ChainModule<Empty, StringValue, Empty, StringValue> {
+        static final Table<StringValue> NOTES = Table.sorted("notes", "notes", StringValue.getDefaultInstance());
 
-    /** Writes three keys, of which the last two get the value of a function. */
-    private record Notes(Supplier<Object> value) implements ChainModule<Empty, StringValue, Empty, StringValue> {
+        long value() {
+            return 7;
+        }
+
         @Override
         public ModuleSchema<Empty, StringValue, Empty, StringValue> schema() {
             return ModuleSchema.of(
@@ -50,7 +48,7 @@ class PlantedModulesTest {
 
         @Override
         public Empty execute(CallContext context, StringValue call) {
-            StringValue note = StringValue.of(value.get().toString());
+            StringValue note = StringValue.of(Long.toString(value()));
             context.put(NOTES, "z", note);
             context.put(NOTES, "planted", note);
             context.put(NOTES, "a", call);
@@ -64,39 +62,104 @@ class PlantedModulesTest {
         }
     }
 
-    static Stream<Named<Notes>> planted() {
-        return Stream.of(
-                Named.of("reads the clock", new Notes(System::currentTimeMillis)),
-                Named.of("keeps a static counter", new Notes(() -> counter++)),
-                Named.of(
-                        "iterates in identity order",
-                        new Notes(() -> IntStream.range(0, 20)
-                                .boxed()
-                                .collect(Collectors.toMap(number -> new Object(), number -> number))
-                                .values())));
+    static final class Clock extends Notes {
+        @Override
+        long value() {
+            return System.nanoTime();
+        }
     }
 
-    @ParameterizedTest
-    @MethodSource("planted")
-    void moduleTesterCatchesNondeterminismAndNamesTheFirstDifferingKey(Notes module) {
-        assertThatThrownBy(() -> ModuleTester.of(module, "alice").call("alice", StringValue.of("x")))
-                .isInstanceOf(AssertionError.class)
+    static final class Throwing extends Notes {
+        @Override
+        long value() {
+            return Math.addExact(Long.MAX_VALUE, super.value());
+        }
+    }
+
+    static final class Recursing extends Notes {
+        @Override
+        long value() {
+            return 1 + value();
+        }
+    }
+
+    /** Never returns from the method that a call or a query names. */
+    static class Spinning extends Notes {
+        static void spinIf(boolean endless) {
+            for (boolean again = endless; again; ) {
+                again = endless;
+            }
+        }
+
+        @Override
+        public void check(StringValue call) {
+            spinIf("check".equals(call.getValue()));
+        }
+
+        @Override
+        public Empty execute(CallContext context, StringValue call) {
+            Empty result = super.execute(context, call);
+            spinIf("execute".equals(call.getValue()));
+            return result;
+        }
+
+        @Override
+        public void beginBlock(WriteContext context) {
+            spinIf("beginBlock".equals(context.getOrDefault(NOTES, "a").getValue()));
+        }
+
+        @Override
+        public Message query(ReadContext context, StringValue key) {
+            spinIf("query".equals(key.getValue()));
+            return super.query(context, key);
+        }
+    }
+
+    @Test
+    void aModuleThatBreaksTheRulesIsRefusedBeforeItRuns() {
+        String refusal = "PlantedModulesTest$Clock.value (PlantedModulesTest.java:";
+
+        assertThatThrownBy(() -> ModuleTester.of(new Clock(), "alice"))
+                .hasMessageContainingAll(refusal, "System.nanoTime()");
+        assertThatThrownBy(() -> ModuleCluster.of(new Clock())).hasMessageContaining(refusal);
+    }
+
+    @Test
+    void aDifferenceThatTheRulesWouldMissNamesTheFirstKey() {
+        SimulatedScheme scheme = new SimulatedScheme(0);
+        Clock unchecked = new Clock();
+        MemoryChain chain = new MemoryChain(
+                scheme,
+                List.of(Consortium.founder(scheme, "alice")),
+                unchecked,
+                unchecked.schema().spec(Empty.getDefaultInstance()));
+
+        assertThatThrownBy(() -> chain.send("alice", Operation.of("notes", StringValue.of("x"))))
                 .hasMessageStartingWith(
                         "a module is not deterministic: in block 1 the first key that differs is notes/notes/planted: {value: ");
     }
 
-    @ParameterizedTest
-    @MethodSource("planted")
-    void moduleClusterCatchesNondeterminismAndNamesTheFirstDifferingKey(Notes module) {
-        assertThatThrownBy(() -> ModuleCluster.of(module).run(1))
-                .isInstanceOf(AssertionError.class)
-                .hasMessageContainingAll(
-                        "seed 1: a module is not deterministic", "the first key that differs is notes/notes/planted");
+    @Test
+    void anEndlessLoopFailsAloneWhereverItIs() {
+        var notes = ModuleTester.of(new Spinning(), "alice");
+        notes.call("alice", StringValue.of("x"));
+
+        assertThat(notes.fails("alice", StringValue.of("check")).code()).isEqualTo("WORK_LIMIT_EXCEEDED");
+        assertThat(notes.fails("alice", StringValue.of("execute")).code()).isEqualTo("WORK_LIMIT_EXCEEDED");
+        assertThat(notes.queryFails(StringValue.of("query"))).isEqualTo("WORK_LIMIT_EXCEEDED");
+        assertThat(notes.query(StringValue.of("a"), StringValue.class).getValue())
+                .isEqualTo("x");
+
+        notes.call("alice", StringValue.of("beginBlock"));
+        assertThatThrownBy(() -> notes.advance(Duration.ofSeconds(1)))
+                .hasMessageContaining("beginBlock failed")
+                .cause()
+                .hasMessageContaining("units of work");
     }
 
     @Test
     void deterministicModulePassesInModuleTester() {
-        var notes = ModuleTester.of(new Notes(() -> "fixed"), "alice");
+        var notes = ModuleTester.of(new Notes(), "alice");
         notes.call("alice", StringValue.of("x"));
 
         assertThat(notes.query(StringValue.of("a"), StringValue.class).getValue())
@@ -108,7 +171,7 @@ class PlantedModulesTest {
 
     @Test
     void aDeterministicModulePassesByzantineValidatorsCrashesAndRestores() {
-        ModuleCluster cluster = ModuleCluster.of(new Notes(() -> "fixed"));
+        ModuleCluster cluster = ModuleCluster.of(new Notes());
         ModuleCluster.Report report = cluster.run(1);
 
         assertThat(report.byzantine()).isPositive();
@@ -120,7 +183,7 @@ class PlantedModulesTest {
 
     @Test
     void anExceptionFailsTheTestAsItsCause() {
-        Notes throwing = new Notes(() -> Math.addExact(Long.MAX_VALUE, 1));
+        Notes throwing = new Throwing();
 
         assertThatThrownBy(() -> ModuleTester.of(throwing, "alice").call("alice", StringValue.of("x")))
                 .hasCauseInstanceOf(ArithmeticException.class);
@@ -129,22 +192,22 @@ class PlantedModulesTest {
 
     @Test
     void aBrokenInvariantAndAnIdleWorkloadFailTheRun() {
-        ModuleCluster cluster = ModuleCluster.of(new Notes(() -> "fixed"));
+        ModuleCluster cluster = ModuleCluster.of(new Notes());
 
-        assertThatThrownBy(() -> cluster.invariant(
-                                state -> assertThat(state.scan(NOTES, "", 1)).isEmpty())
+        assertThatThrownBy(() -> cluster.invariant(state ->
+                                assertThat(state.scan(Notes.NOTES, "", 1)).isEmpty())
                         .run(1))
                 .hasMessageContaining("an invariant of a module does not hold");
         assertThatThrownBy(() -> cluster.workload(step -> {}).run(1)).hasMessageContaining("no transaction succeeded");
     }
 
-    /** Leaders drop such a transaction, so no result shows the error. */
     @Test
-    void anErrorFailsTheRunAsItsCause() {
-        Notes overflowing = new Notes(() -> {
-            throw new StackOverflowError();
-        });
-
-        assertThatThrownBy(() -> ModuleCluster.of(overflowing).run(1)).hasCauseInstanceOf(StackOverflowError.class);
+    void anEndlessRecursionFailsItsCall() {
+        assertThat(ModuleTester.of(new Recursing(), "alice")
+                        .fails("alice", StringValue.of("x"))
+                        .code())
+                .isEqualTo("MODULE_ERROR");
+        assertThatThrownBy(() -> ModuleCluster.of(new Recursing()).run(1))
+                .hasMessageContaining("nested more than 512 deep");
     }
 }

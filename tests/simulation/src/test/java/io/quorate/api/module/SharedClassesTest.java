@@ -3,6 +3,8 @@ package io.quorate.api.module;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.RuntimeVersion;
+import io.quorate.api.module.rules.JarReferences;
+import io.quorate.api.module.rules.SharedClasses;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -34,7 +36,7 @@ class SharedClassesTest {
 
     SharedClassesTest() throws IOException {
         try (InputStream in = new GZIPInputStream(getClass().getResourceAsStream("shared-0.3.0.jar.gz"))) {
-            baseline = new TreeMap<>(JarLoader.unpack(in.readAllBytes()));
+            baseline = new TreeMap<>(JarFiles.unpack(in.readAllBytes()));
         }
         withdrawn = new String(baseline.remove("withdrawn.txt"), StandardCharsets.UTF_8)
                 .lines()

@@ -1,4 +1,4 @@
-package io.quorate.api.module;
+package io.quorate.api.module.rules;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,12 +14,12 @@ import java.util.TreeSet;
  * The classes that a node shares with the modules in jars. They are part of the rules of execution, so they are listed
  * by their binary names: moving, renaming or adding a class does not change the lists. See ledger.md, Modules in jars.
  */
-final class SharedClasses {
+public final class SharedClasses {
     /** The classes of Quorate that jars see. */
-    static final Set<String> SHARED = read("shared-classes.txt");
+    public static final Set<String> SHARED = read("shared-classes.txt");
 
     /** The other classes of Quorate that jars saw in 0.3.0. They need not exist any more. */
-    static final Set<String> WITHDRAWN = read("withdrawn-classes.txt");
+    public static final Set<String> WITHDRAWN = read("withdrawn-classes.txt");
 
     private static final String PROTOBUF = "com.google.protobuf";
 
@@ -39,7 +39,7 @@ final class SharedClasses {
     private SharedClasses() {}
 
     /** Whether a class of this name is never taken from a jar. That includes all shared and withdrawn classes. */
-    static boolean isReserved(String name) {
+    public static boolean isReserved(String name) {
         int nested = name.indexOf('$');
         return RESERVED_PACKAGES.contains(packageOf(name))
                 || SHARED.contains(nested < 0 ? name : name.substring(0, nested));
@@ -51,7 +51,7 @@ final class SharedClasses {
      * @throws ClassNotFoundException if no release shares a class of this name
      * @throws WithdrawnClassError if 0.3.0 shares it, and this node does not
      */
-    static Class<?> load(String name) throws ClassNotFoundException {
+    public static Class<?> load(String name) throws ClassNotFoundException {
         if (WITHDRAWN.contains(name)) {
             throw new WithdrawnClassError(name);
         }
@@ -73,22 +73,26 @@ final class SharedClasses {
         return name.substring(0, Math.max(0, name.lastIndexOf('.')));
     }
 
-    private static Set<String> read(String resource) {
+    /** Reads one of the lists of this package. */
+    static String text(String resource) {
         try (InputStream in = Objects.requireNonNull(SharedClasses.class.getResourceAsStream(resource), resource)) {
-            String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            Set<String> names = new TreeSet<>();
-            String outer = "";
-            for (String word : text.replaceAll("#.*", "").strip().split("\\s+", -1)) {
-                if (word.startsWith("$")) {
-                    names.add(outer + word);
-                } else {
-                    outer = word;
-                    names.add(word);
-                }
-            }
-            return Collections.unmodifiableSet(names);
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static Set<String> read(String resource) {
+        Set<String> names = new TreeSet<>();
+        String outer = "";
+        for (String word : text(resource).replaceAll("#.*", "").strip().split("\\s+", -1)) {
+            if (word.startsWith("$")) {
+                names.add(outer + word);
+            } else {
+                outer = word;
+                names.add(word);
+            }
+        }
+        return Collections.unmodifiableSet(names);
     }
 }

@@ -1,4 +1,4 @@
-package io.quorate.api.module;
+package io.quorate.api.module.rules;
 
 import io.quorate.chain.module.ChainModule;
 import java.lang.classfile.ClassFile;
@@ -9,18 +9,16 @@ import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.constantpool.StringEntry;
 import java.lang.classfile.constantpool.Utf8Entry;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Follows the references between the classes of a jar, without running any of them. Stateless. */
-final class JarReferences {
+/** Follows the references between the classes of an unmetered jar, without running any of them. Stateless. */
+public final class JarReferences {
     /** Copies only what a class needs to run, so that the copy's constant pool has no leftovers. */
     private static final ClassFile COPIER = ClassFile.of(
             ClassFile.ConstantPoolSharingOption.NEW_POOL,
@@ -38,7 +36,7 @@ final class JarReferences {
      *
      * @throws WithdrawnClassError if one of them refers to a withdrawn class
      */
-    static void check(Map<String, byte[]> entries) {
+    public static void check(JarClasses classes) {
         Set<String> seen = new TreeSet<>();
         Deque<String> pending = new ArrayDeque<>(List.of(ChainModule.class.getName()));
         while (!pending.isEmpty()) {
@@ -49,21 +47,13 @@ final class JarReferences {
             if (!seen.add(name)) {
                 continue;
             }
-            byte[] providers = entries.get("META-INF/services/" + name);
-            if (providers != null) {
-                new String(providers, StandardCharsets.UTF_8)
-                        .lines()
-                        .forEach(line -> pending.add(line.replaceAll("#.*", "").trim()));
-            }
-            byte[] classFile = entries.get(name.replace('.', '/') + ".class");
-            if (classFile != null && !SharedClasses.isReserved(name)) {
-                pending.addAll(of(classFile));
-            }
+            pending.addAll(classes.providers(name));
+            classes.bytes(name).map(JarReferences::of).ifPresent(pending::addAll);
         }
     }
 
     /** The binary names in the declarations and the code of a class. An inlined constant refers to no class. */
-    static Set<String> of(byte[] classFile) {
+    public static Set<String> of(byte[] classFile) {
         ClassModel copy;
         try {
             copy = COPIER.parse(COPIER.transformClass(

@@ -1,0 +1,63 @@
+package io.quorate.api.module.rules;
+
+import io.quorate.api.module.runtime.Charge;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Decides for the instructions of one jar whether they use the module's own code, or else which rule applies. Not thread-safe. */
+final class Calls {
+    private static final Rule FREE = new Rule.Priced(0, List.of(), Optional.empty());
+    private static final Rule NEW_ARRAY = new Rule.Priced(100, List.of(Charge.MAKES), Optional.empty());
+
+    private final JarClasses classes;
+    private final Map<Member, Rule> rules = new TreeMap<>();
+
+    Calls(JarClasses classes) {
+        this.classes = classes;
+    }
+
+    /** The rule for a call; empty if it goes to a method of the module, which charges for itself. */
+    Optional<Rule> rule(InvokeInstruction call) {
+        Member member = Member.of(call);
+        if (call.owner().asSymbol().isArray()) {
+            return Optional.of(member.name().equals("clone") ? NEW_ARRAY : listed(member.in(Object.class.getName())));
+        }
+        boolean isOwn = classes.declared(member).isPresent();
+        if (call.opcode() == Opcode.INVOKESPECIAL && !isOwn && member.is("toString", "()Ljava/lang/String;")) {
+            return Optional.of(
+                    classes.isSubtype(member.owner(), Enum.class)
+                            ? FREE
+                            : new Rule.Refused(
+                                    "the text of the superclass includes an identity hash: join the fields that you need",
+                                    false));
+        }
+        return isOwn && !isUnmetered(member) ? Optional.empty() : Optional.of(listed(member));
+    }
+
+    /** The rule for a field that the module does not declare. */
+    Rule ruleOfField(Member field) {
+        return classes.isEnumConstant(field) ? FREE : listed(field);
+    }
+
+    /**
+     * Whether a method of the module counts as one of the library, which is priced where it is called. The JDK calls these methods too,
+     * as often as its caches and hash codes make it.
+     */
+    boolean isUnmetered(Member method) {
+        return method.is("equals", "(Ljava/lang/Object;)Z")
+                || method.is("hashCode", "()I")
+                || (method.signature().equals("values()") && classes.isSubtype(method.owner(), Enum.class));
+    }
+
+    private Rule listed(Member member) {
+        return rules.computeIfAbsent(member, _ -> {
+            List<String> types = classes.hierarchy(member.owner());
+            boolean isShared = SharedClasses.SHARED.contains(member.owner()) && !classes.isGenerated(member.owner());
+            return Library.rule(member, types, isShared);
+        });
+    }
+}

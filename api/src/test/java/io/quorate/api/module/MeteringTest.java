@@ -1,0 +1,65 @@
+package io.quorate.api.module;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.module.Snippets.Snippet;
+import io.quorate.api.module.runtime.BrokenRuleError;
+import io.quorate.chain.Chain;
+import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.work.WorkMeter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class MeteringTest {
+    private static Snippets working;
+    private static Snippets runaway;
+
+    @BeforeAll
+    static void compile(@TempDir Path first, @TempDir Path second) throws IOException {
+        working = new Snippets("working.txt", 25, first);
+        runaway = new Snippets("runaway.txt", 25, second);
+    }
+
+    static List<Snippet> working() {
+        return working.all();
+    }
+
+    static List<Snippet> runaway() {
+        return runaway.all();
+    }
+
+    /** The expected work is a rule of the chain. It holds for the first call of new classes as for a later one. */
+    @ParameterizedTest
+    @MethodSource("working")
+    void ordinaryJavaHasItsUsualResultForAFixedWork(Snippet snippet) throws Exception {
+        String usual = working.plainResult(snippet);
+        ChainModule<?, ?, ?, ?> module = working.load(snippet);
+
+        for (int call = 0; call < 2; call++) {
+            WorkMeter meter = new WorkMeter(Chain.MAX_TRANSACTION_WORK);
+            assertThat(Snippets.result(module, meter)).isEqualTo(usual);
+            assertThat(meter.used()).isEqualTo(Long.parseLong(snippet.expected()));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("runaway")
+    void aRunawayEndsBeforeTheMachineIsExhausted(Snippet snippet) {
+        ChainModule<?, ?, ?, ?> module = runaway.load(snippet);
+        WorkMeter meter = new WorkMeter(Chain.MAX_TRANSACTION_WORK);
+
+        var thrown = assertThatThrownBy(() -> Snippets.result(module, meter));
+
+        if (snippet.expected().equals("work")) {
+            thrown.isInstanceOf(WorkMeter.ExhaustedException.class);
+        } else {
+            thrown.isInstanceOf(BrokenRuleError.class).hasMessageContaining(snippet.expected());
+        }
+    }
+}

@@ -30,7 +30,7 @@ final class MeteredLoader extends ModuleLoader implements Texts.Loader {
     @Override
     List<ChainModule<?, ?, ?, ?>> modules() {
         try {
-            return metered(new WorkMeter(Chain.MAX_BLOCK_WORK), this::create);
+            return Meter.load(new WorkMeter(Chain.MAX_BLOCK_WORK), this::create);
         } catch (WorkMeter.ExhaustedException | ExceptionInInitializerError e) {
             if (e instanceof WorkMeter.ExhaustedException || e.getCause() instanceof WorkMeter.ExhaustedException) {
                 throw new RefusedJarException(

@@ -19,11 +19,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MeteringTest {
     private static Snippets working;
     private static Snippets runaway;
+    private static Snippets fixed;
 
     @BeforeAll
-    static void compile(@TempDir Path first, @TempDir Path second) throws IOException {
+    static void compile(@TempDir Path first, @TempDir Path second, @TempDir Path third) throws IOException {
         working = new Snippets("working.txt", 25, first);
         runaway = new Snippets("runaway.txt", 25, second);
+        fixed = new Snippets("fixed.txt", 25, third);
     }
 
     static List<Snippet> working() {
@@ -32,6 +34,17 @@ class MeteringTest {
 
     static List<Snippet> runaway() {
         return runaway.all();
+    }
+
+    static List<Snippet> fixed() {
+        return fixed.all();
+    }
+
+    @ParameterizedTest
+    @MethodSource("fixed")
+    void whatJavaLeavesOpenHasOneResult(Snippet snippet) {
+        assertThat(Snippets.result(fixed.load(snippet), new WorkMeter(Chain.MAX_TRANSACTION_WORK)))
+                .isEqualTo(snippet.expected());
     }
 
     /** The expected work is a rule of the chain. It holds for the first call of new classes as for a later one. */

@@ -53,7 +53,8 @@ final class Calls {
                 || (method.signature().equals("values()") && classes.isSubtype(method.owner(), Enum.class));
     }
 
-    private Rule listed(Member member) {
+    /** The rule that the list of the library has for a member. */
+    Rule listed(Member member) {
         return rules.computeIfAbsent(member, _ -> {
             List<String> types = classes.hierarchy(member.owner());
             boolean isShared = SharedClasses.SHARED.contains(member.owner()) && !classes.isGenerated(member.owner());

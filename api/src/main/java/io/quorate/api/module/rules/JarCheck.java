@@ -31,6 +31,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
@@ -126,7 +127,7 @@ final class JarCheck {
                     instruction(member, instruction, literal);
                     if (!(instruction instanceof ConstantInstruction constant)) {
                         literal = Optional.empty();
-                    } else if (literal.isEmpty() && constant.constantValue() instanceof String text) {
+                    } else if (constant.constantValue() instanceof String text) {
                         literal = Optional.of(text);
                     }
                 }
@@ -156,7 +157,7 @@ final class JarCheck {
                 && !Rewriter.isOfRecord(method)) {
             refuse(
                     "is written by hand",
-                    "how often a hash table calls it differs between nodes: declare a record, and let it have its own");
+                    "how often a hash table calls it differs between nodes: declare a record, whose equals and hashCode the compiler writes");
         }
         if (classes.isSubtype(member.owner(), Throwable.class)
                 && Stream.of(Throwable.class.getMethods())
@@ -182,7 +183,7 @@ final class JarCheck {
         }
     }
 
-    /** @param literal the first of the string constants that directly precede the instruction */
+    /** @param literal the last of the string constants that directly precede the instruction */
     private void instruction(Member method, Instruction instruction, Optional<String> literal) {
         switch (instruction) {
             case InvokeInstruction call -> {
@@ -246,7 +247,7 @@ final class JarCheck {
                                 .filter(method -> method.getDeclaringClass() == Regexes.class)
                                 .isPresent()
                         && member.descriptor().startsWith("(Ljava/lang/String;")
-                        && !member.name().equals("group");
+                        && !member.owner().equals(Matcher.class.getName());
                 if (takesExpression) {
                     // Of two texts, the constant may be the second.
                     boolean isAlone = member.signature().matches("\\w+\\(String(,int)?\\)");

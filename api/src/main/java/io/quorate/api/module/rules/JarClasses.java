@@ -121,8 +121,15 @@ public final class JarClasses {
                         Stream.of(name),
                         model(name).flatMap(model -> model.findAttribute(Attributes.nestHost())).stream()
                                 .map(host -> nameOf(host.nestHost())))
-                .flatMap(type -> hierarchy(type).stream())
-                .anyMatch(GENERATED_BASES::contains);
+                .anyMatch(type -> hierarchy(type).stream().anyMatch(GENERATED_BASES::contains) || isOfProtoFile(type));
+    }
+
+    /** Older versions of protoc give the class of a file no superclass. */
+    private boolean isOfProtoFile(String name) {
+        return model(name).stream()
+                .flatMap(model -> model.methods().stream())
+                .anyMatch(method -> method.methodName().equalsString("registerAllExtensions")
+                        && method.methodType().equalsString("(Lcom/google/protobuf/ExtensionRegistryLite;)V"));
     }
 
     /** A class of the JDK, of Protobuf or of Quorate that jars see. */

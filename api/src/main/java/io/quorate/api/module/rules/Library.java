@@ -21,17 +21,20 @@ final class Library {
     private static final String OBJECT = Object.class.getName();
 
     private static final Rule UNLISTED = new Rule.Refused(
-            "modules have no such method, since its result or its cost is not fixed: see the list in docs/spec/metering.md",
-            true);
+            "the rules for modules do not allow it: choose from the list in docs/spec/metering.md", true);
 
-    private static final List<Line> LINES = parse(SharedClasses.text("library-1.txt"));
+    static final List<Line> LINES = parse(SharedClasses.text("library-1.txt"));
 
     /** @param rule gives the rule for a member, unless the line's stand-in lacks that overload */
-    private record Line(List<String> classes, List<String> members, Function<Member, Optional<Rule>> rule) {
+    record Line(List<String> classes, List<String> members, Function<Member, Optional<Rule>> rule) {
+        boolean covers(String type) {
+            return classes.stream().anyMatch(pattern -> matches(pattern, 0, type, 0));
+        }
+
         boolean fits(String type, String signature) {
             int parameters = signature.indexOf('(');
             String name = parameters < 0 ? signature : signature.substring(0, parameters);
-            return classes.stream().anyMatch(pattern -> matches(pattern, 0, type, 0))
+            return covers(type)
                     && members.stream()
                             .anyMatch(pattern -> matches(pattern, 0, pattern.contains("(") ? signature : name, 0));
         }

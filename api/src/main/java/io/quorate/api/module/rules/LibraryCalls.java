@@ -126,12 +126,17 @@ final class LibraryCalls {
             slot += TypeKind.from(type).slotSize();
         }
         for (Operand operand : operands.reversed()) {
-            if (isFloating(operand.type())) {
-                body.invokestatic(CHARGE, "canonical", MethodTypeDesc.of(operand.type(), operand.type()));
-            }
+            canonicalize(operand.type());
             body.storeLocal(TypeKind.from(operand.type()), operand.slot());
         }
         return operands;
+    }
+
+    /** Gives a NaN on top of the stack its one form. */
+    void canonicalize(ClassDesc type) {
+        if (isFloating(type)) {
+            body.invokestatic(CHARGE, "canonical", MethodTypeDesc.of(type, type));
+        }
     }
 
     private void standIn(Method method, List<Operand> operands) {

@@ -1,10 +1,13 @@
 package io.quorate.api.module.rules;
 
+import static java.lang.constant.ConstantDescs.CD_Object;
 import static java.lang.constant.ConstantDescs.CD_Throwable;
+import static java.lang.constant.ConstantDescs.CD_boolean;
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_long;
 import static java.lang.constant.ConstantDescs.CD_void;
 
+import io.quorate.api.module.runtime.Identity;
 import io.quorate.api.module.runtime.Meter;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
@@ -45,6 +48,8 @@ import java.util.stream.Stream;
  */
 final class MeteredMethod {
     static final ClassDesc METER = Library.describe(Meter.class);
+
+    private static final ClassDesc IDENTITY = Library.describe(Identity.class);
 
     private static final int METHOD = 10;
     private static final int BLOCK = 2;
@@ -203,11 +208,19 @@ final class MeteredMethod {
             case NewPrimitiveArrayInstruction array -> newArray(array, bytes(array.typeKind()));
             case NewReferenceArrayInstruction array -> newArray(array, bytes(TypeKind.REFERENCE));
             case NewMultiArrayInstruction arrays -> newArrays(arrays);
-            case ReturnInstruction _ ->
+            case BranchInstruction branch
+            when branch.opcode() == Opcode.IF_ACMPEQ || branch.opcode() == Opcode.IF_ACMPNE ->
+                body.aload(meter)
+                        .invokestatic(IDENTITY, "isSame", MethodTypeDesc.of(CD_boolean, CD_Object, CD_Object, METER))
+                        .branch(branch.opcode() == Opcode.IF_ACMPEQ ? Opcode.IFNE : Opcode.IFEQ, branch.target());
+            case ReturnInstruction result -> {
+                // The JDK boxes the result of a lambda without a call that could be rewritten.
+                library.canonicalize(result.typeKind().upperBound());
                 body.aload(meter)
                         .iload(depth)
                         .invokevirtual(METER, "leave", MethodTypeDesc.of(CD_void, CD_int))
-                        .with(instruction);
+                        .with(result);
+            }
             default -> body.with(instruction);
         }
     }

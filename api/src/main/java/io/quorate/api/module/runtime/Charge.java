@@ -10,9 +10,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,10 +47,14 @@ public enum Charge {
     SHIFTS,
     /** Moves all elements of a list, but none of another collection. */
     SHIFTS_ALL,
+    /** Moves all elements of the list that the receiver is a view of, if there is one. */
+    MOVES,
     /** Asks a collection for its size. */
     SIZES,
     /** Compares all operands, with what they contain. */
     COMPARES,
+    /** Compares the arguments, with what they contain. */
+    COMPARES_ARGUMENTS,
     /** Finds the first argument in the receiver. */
     FINDS,
     /** Finds each element of the first argument in the receiver. */
@@ -74,6 +75,8 @@ public enum Charge {
     RAISES,
     /** Decodes messages from the operands. */
     PARSES,
+    /** Changes an object that a constant may hold, and so fails unless the jar is being loaded. */
+    LOADS,
 
     /** Returns new memory. */
     MAKES,
@@ -87,7 +90,6 @@ public enum Charge {
     STREAMS;
 
     private static final int WIDEST = Long.BYTES * Meter.BYTE;
-    private static final int STREAM_ELEMENT = 50;
 
     /** Whether this is charged by {@link #after}, and not by {@link #before}. */
     public boolean isAfter() {
@@ -115,16 +117,19 @@ public enum Charge {
                 }
             }
             case COPIES_RECEIVER -> meter.charge(memory(meter, receiver));
-            case RESERVES -> meter.charge(number(first instanceof Integer ? first : operands[2]), WIDEST);
+            case RESERVES -> meter.charge(number(first instanceof Integer ? first : operands[2]), widthOf(first));
             case COUNTS -> meter.charge(lastNumber(operands), Meter.BYTE);
             case SPANS ->
-                meter.charge(number(operands[operands.length - 1]) - number(operands[operands.length - 2]), WIDEST);
+                meter.charge(
+                        number(operands[operands.length - 1]) - number(operands[operands.length - 2]), widthOf(first));
             case VISITS -> meter.charge(lengths(meter, operands), 8);
             case SHIFTS -> meter.charge((length(meter, receiver) - number(first)) / 4, 1);
             case SHIFTS_ALL -> meter.charge(receiver instanceof List<?> list ? list.size() / 4 : 0);
+            case MOVES -> meter.charge(Wrapper.lengthOfBase(meter, receiver) / 4);
             case SIZES -> length(meter, receiver);
-            case COMPARES -> {
-                for (Object operand : operands) {
+            case COMPARES, COMPARES_ARGUMENTS -> {
+                for (int at = this == COMPARES ? 0 : 1; at < operands.length; at++) {
+                    Object operand = operands[at];
                     meter.charge(
                             weigh(meter, operand),
                             operand instanceof Set || operand instanceof Map ? comparisons(meter, operand) : 0);
@@ -160,6 +165,7 @@ public enum Charge {
                 meter.charge(words, words);
             }
             case PARSES -> meter.charge(lengths(meter, operands), 32);
+            case LOADS -> meter.requireLoading();
             case MAKES, BUILDS, WRAPS, RANGES, STREAMS -> throw new IllegalStateException(this + " needs the result");
         }
     }
@@ -168,27 +174,16 @@ public enum Charge {
     public @Nullable Object after(@Nullable Object result, Meter meter, @Nullable Object[] operands) {
         switch (this) {
             case MAKES -> meter.charge(memory(meter, result));
-            case BUILDS -> meter.charge(length(meter, result));
+            case BUILDS -> meter.charge(length(meter, result), result instanceof Map ? 40 : 1);
             case WRAPS, RANGES -> Wrapper.note(meter, result, operands, this == RANGES);
             case STREAMS -> {
-                Object stream = switch (result) {
-                    case Stream<?> objects -> objects.filter(_ -> passes(meter));
-                    case IntStream ints -> ints.filter(_ -> passes(meter));
-                    case LongStream longs -> longs.filter(_ -> passes(meter));
-                    case null, default -> result;
-                };
+                Object stream = Stages.metered(meter, result);
                 Wrapper.note(meter, stream, operands, false);
                 return stream;
             }
             default -> throw new IllegalStateException(this + " is charged before the call");
         }
         return result;
-    }
-
-    /** After a filter, a stream no longer knows its size. Otherwise it would allocate all its result before the first charge. */
-    private static boolean passes(Meter meter) {
-        meter.charge(STREAM_ELEMENT);
-        return true;
     }
 
     /** The bits of a NaN depend on the processor and on the compiler, and Protobuf would store them. */
@@ -200,7 +195,7 @@ public enum Charge {
         return Float.isNaN(value) ? Float.NaN : value;
     }
 
-    private static void find(Meter meter, @Nullable Object container, @Nullable Object element) {
+    static void find(Meter meter, @Nullable Object container, @Nullable Object element) {
         meter.charge(weigh(meter, element), comparisons(meter, container));
         if (Sizes.isWeakKey(container, element)) {
             meter.chargeWeakKey(false);
@@ -218,6 +213,11 @@ public enum Charge {
         } else {
             meter.charge(2 * Sizes.ELEMENT);
         }
+    }
+
+    /** The units for an element of a copy of the operand. */
+    private static int widthOf(@Nullable Object operand) {
+        return operand instanceof byte[] || operand instanceof CharSequence ? Meter.BYTE : WIDEST;
     }
 
     private static long lengths(Meter meter, @Nullable Object[] operands) {

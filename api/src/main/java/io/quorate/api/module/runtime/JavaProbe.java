@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -85,9 +86,9 @@ public final class JavaProbe {
     }
 
     private void streams(List<Integer> numbers) {
-        see((int) numbers.stream().filter(_ -> true).map(this::see).count());
+        see((int) numbers.stream().mapMulti(JavaProbe::pass).map(this::see).count());
         see(numbers.stream()
-                .filter(_ -> true)
+                .mapMulti(JavaProbe::pass)
                 .map(this::see)
                 .skip(3)
                 .limit(5)
@@ -112,6 +113,11 @@ public final class JavaProbe {
         see(IntStream.iterate(1, number -> see(number) + 1)
                 .takeWhile(number -> number < 9)
                 .sum());
+    }
+
+    /** As a stage that {@link Stages} appends. */
+    private static void pass(Integer number, Consumer<Integer> next) {
+        next.accept(number);
     }
 
     private void characters() {

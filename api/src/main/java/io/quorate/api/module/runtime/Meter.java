@@ -23,17 +23,24 @@ public final class Meter {
     private static final ScopedValue<Meter> CURRENT = ScopedValue.newInstance();
 
     private final WorkMeter work;
+    private final boolean isLoading;
     private int depth;
     private long weakKeys;
     private @Nullable IdentityHashMap<Object, Object> notes;
 
-    private Meter(WorkMeter work) {
+    private Meter(WorkMeter work, boolean isLoading) {
         this.work = work;
+        this.isLoading = isLoading;
     }
 
     /** Runs code of a jar on this thread, and charges it to a meter. */
     public static <T> T run(WorkMeter work, Supplier<T> code) {
-        return ScopedValue.where(CURRENT, new Meter(work)).call(code::get);
+        return ScopedValue.where(CURRENT, new Meter(work, false)).call(code::get);
+    }
+
+    /** As {@link #run}, for the code that makes a jar's constants and modules. */
+    public static <T> T load(WorkMeter work, Supplier<T> code) {
+        return ScopedValue.where(CURRENT, new Meter(work, true)).call(code::get);
     }
 
     public static Meter current() {
@@ -89,6 +96,13 @@ public final class Meter {
     void chargeWeakKey(boolean isStored) {
         charge(weakKeys, 2);
         weakKeys += isStored ? 1 : 0;
+    }
+
+    void requireLoading() {
+        if (!isLoading) {
+            throw new BrokenRuleError(
+                    "a module may add failure reasons only while it is loaded: keep each in a static final field");
+        }
     }
 
     /** The product of two numbers that are not negative, or the largest number if it overflows. */

@@ -35,11 +35,11 @@ public final class Regexes {
     }
 
     public static String replaceAll(String text, String expression, String replacement) {
-        return replace(text, expression, replacement, Integer.MAX_VALUE);
+        return replace(search(expression, text), text.length(), replacement, Integer.MAX_VALUE);
     }
 
     public static String replaceFirst(String text, String expression, String replacement) {
-        return replace(text, expression, replacement, 1);
+        return replace(search(expression, text), text.length(), replacement, 1);
     }
 
     public static String[] split(String text, String expression) {
@@ -100,6 +100,14 @@ public final class Regexes {
         return Search.of(handle).anew().lookingAt();
     }
 
+    public static String replaceAll(Matcher handle, String replacement) {
+        return replace(Search.of(handle).anew().reset(), Search.of(handle).length(), replacement, Integer.MAX_VALUE);
+    }
+
+    public static String replaceFirst(Matcher handle, String replacement) {
+        return replace(Search.of(handle).anew().reset(), Search.of(handle).length(), replacement, 1);
+    }
+
     public static boolean find(Matcher handle) {
         Search search = Search.of(handle);
         return next(search.matcher(), search.length());
@@ -157,12 +165,11 @@ public final class Regexes {
         return search.find();
     }
 
-    private static String replace(String text, String expression, String replacement, int limit) {
-        var search = search(expression, text);
+    private static String replace(com.google.re2j.Matcher search, int length, String replacement, int limit) {
         long references = replacement.chars().filter(each -> each == '$').count();
         StringBuilder result = new StringBuilder();
         int from = 0;
-        for (int count = 0; count < limit && next(search, text.length() - from); count++) {
+        for (int count = 0; count < limit && next(search, length - from); count++) {
             Meter.current().charge(replacement.length() + references * (search.end() - search.start()), Meter.BYTE);
             search.appendReplacement(result, replacement);
             from = search.end();

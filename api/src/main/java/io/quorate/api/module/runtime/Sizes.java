@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Internal;
 import com.google.protobuf.Message;
+import io.quorate.protocol.types.Bytes;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -55,6 +56,9 @@ final class Sizes {
             case Collection<?> elements -> counted(meter, value, elements.size());
             case Map<?, ?> map -> counted(meter, value, map.size());
             case CharSequence text -> text.length();
+            // A method that takes a builder builds it.
+            case Message.Builder builder -> encodedLength(meter, builder.buildPartial());
+            case Bytes bytes -> bytes.length();
             case ByteBuffer buffer -> buffer.remaining();
             default -> value.getClass().isArray() ? Array.getLength(value) : 0;
         };

@@ -25,11 +25,11 @@ public final class Streams {
     }
 
     public static <T> Stream<T> sorted(Stream<T> stream) {
-        return stream.map(Streams::key).sorted();
+        return stream.map(Streams::ordered).sorted();
     }
 
     public static <T> Stream<T> sorted(Stream<T> stream, Comparator<? super T> order) {
-        return stream.map(Streams::key).sorted(order);
+        return stream.map(Streams::ordered).sorted(order);
     }
 
     public static <T> Optional<T> min(Stream<T> stream, Comparator<? super T> order) {
@@ -49,7 +49,15 @@ public final class Streams {
     }
 
     public static <T, C extends Collection<T>> Collector<T, ?, C> toCollection(Supplier<C> factory) {
-        return Collectors.mapping(Streams::key, Collectors.toCollection(factory));
+        return Collector.of(
+                factory,
+                (all, element) -> {
+                    Charge.insert(Meter.current(), all, element);
+                    all.add(element);
+                },
+                (_, _) -> {
+                    throw new IllegalStateException("no stream of a module is parallel");
+                });
     }
 
     public static <T, K, V> Collector<T, ?, Map<K, V>> toMap(Function<T, K> key, Function<T, V> value) {
@@ -72,6 +80,11 @@ public final class Streams {
     public static <T, K, V> Collector<T, ?, Map<Object, Object>> toUnmodifiableMap(
             Function<T, K> key, Function<T, V> value) {
         return Collectors.collectingAndThen(toMap(key, value), Ordered::mapCopyOf);
+    }
+
+    public static <T, K, V> Collector<T, ?, Map<Object, Object>> toUnmodifiableMap(
+            Function<T, K> key, Function<T, V> value, BinaryOperator<V> merge) {
+        return Collectors.collectingAndThen(toMap(key, value, merge), Ordered::mapCopyOf);
     }
 
     public static <T, K> Collector<T, ?, ?> groupingBy(Function<T, K> key) {
@@ -105,6 +118,12 @@ public final class Streams {
     /** Charges for an element that goes into a sorted collection or a hash table. */
     private static <T> T key(T element) {
         Charge.insert(Meter.current(), null, element);
+        return element;
+    }
+
+    private static <T> T ordered(T element) {
+        Meter meter = Meter.current();
+        meter.charge(Sizes.weigh(meter, element), Sizes.TREE_HEIGHT);
         return element;
     }
 

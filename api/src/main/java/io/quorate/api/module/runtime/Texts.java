@@ -51,6 +51,10 @@ public final class Texts {
         return text;
     }
 
+    public static @Nullable String valueOr(@Nullable Object value, @Nullable String otherwise) {
+        return value == null ? otherwise : valueOf(value);
+    }
+
     public static StringBuilder append(StringBuilder builder, @Nullable Object value) {
         String text = valueOf(value);
         Meter.current().charge(text.length(), Meter.BYTE);
@@ -69,6 +73,10 @@ public final class Texts {
             append(text, each.hasNext() ? delimiter : "");
         }
         return text.toString();
+    }
+
+    public static String ofArray(Object @Nullable [] array) {
+        return valueOf(array == null ? null : Arrays.asList(array));
     }
 
     /** Is the {@code toString} of a module's records. */
@@ -106,7 +114,7 @@ public final class Texts {
             default -> {
                 if (!HAS_OWN_TEXT.get(value.getClass())) {
                     throw new BrokenRuleError(
-                            "the text of a " + value.getClass().getName()
+                            "the text of a " + value.getClass().getTypeName()
                                     + " depends on the machine or on a version: join the fields that you need");
                 }
                 yield String.valueOf(value.toString());

@@ -89,6 +89,7 @@ class ModuleCommandsTest {
     @BeforeEach
     void writeJarAndKey() throws IOException {
         CounterModule.jar(directory);
+        CounterModule.unmeteredJar(directory.resolve("old.jar"), CounterModule.class);
         output("key generate --purpose instance --name me --no-passphrase --base-path DIR");
     }
 
@@ -184,9 +185,33 @@ class ModuleCommandsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "genesis new --development 1 --out DIR/out",
+                "testnet --validators 1 --out DIR/out",
+                "devnet --base-path DIR/out",
+                "simulate",
+                "proposal new --upgrade older --alice RPC"
+            })
+    void noNewChainOrUpgradeTakesAnUnmeteredJar(String command) {
+        assertThat(error(command + " --module DIR/old.jar")).contains("old.jar", "compile it with --release 25");
+        assertThat(directory.resolve("out")).doesNotExist();
+    }
+
+    @Test
+    void anotherGenesisInTheBasePathDoesNotLetADevnetBeginWithAnUnmeteredJar() throws IOException {
+        Files.copy(cluster.genesisFile(), directory.resolve("genesis.json"));
+
+        assertThat(run("devnet --free-ports --validators 1 --base-path DIR --module DIR/old.jar")
+                        .err())
+                .contains("contains a chain with different validators, modules or settings");
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "'', needs module counter version 1",
-        "--module DIR/keystore/me.json, me.json has",
+        "--module DIR/old.jar, old.jar has",
+        "--module DIR/keystore/me.json, it is not a jar",
         "--module DIR/none.jar, cannot read module"
     })
     void aNodeWithoutItsModuleWritesNothing(String options, String reason) {

@@ -43,6 +43,7 @@ import java.util.stream.Stream;
 
 /** Runs the validators of a development network as child processes. */
 final class Devnet implements Demonstration.Companions, AutoCloseable {
+    private static final String GENESIS = "genesis.json";
     private static final Columns PROCESSES = new Columns("  %-9s process %d, RPC %s, metrics %s");
 
     private final Terminal terminal;
@@ -95,6 +96,11 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
             count++;
         }
         return count;
+    }
+
+    /** Whether an earlier run has left a genesis file in a directory. No other chain can then be founded there. */
+    static boolean hasGenesis(Path directory) {
+        return FileErrors.exists(directory.resolve(GENESIS));
     }
 
     static String name(int index) {
@@ -239,6 +245,8 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
         }
         List<Genesis.Member> founders =
                 identities.stream().map(Identity::member).toList();
+        Path file = directory.resolve(GENESIS);
+        Optional<Genesis> existing = hasGenesis(directory) ? Optional.of(GenesisFile.read(file)) : Optional.empty();
         Genesis template = Chains.load("local");
         Genesis genesis = new Genesis(
                         template.chain(),
@@ -251,11 +259,11 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
                         template.epochDuration(),
                         SchemeOption.widened(template.limits(), votes),
                         founders)
-                .withModules(modules.developmentSpecs(founders));
+                .withModules(existing.map(modules::developmentSpecsLike)
+                        .orElseGet(() -> modules.developmentSpecs(founders)));
         byte[] bytes = GenesisFile.write(genesis);
         ChainId id = modules.check(bytes, "devnet").chain();
-        Path file = directory.resolve("genesis.json");
-        if (FileErrors.exists(file) && !GenesisFile.read(file).chain().equals(id)) {
+        if (existing.filter(earlier -> !earlier.chain().equals(id)).isPresent()) {
             throw OperatorException.usage(
                     directory + " contains a chain with different validators, modules or settings: choose another"
                             + " --base-path");

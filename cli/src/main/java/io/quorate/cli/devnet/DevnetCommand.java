@@ -142,6 +142,9 @@ public final class DevnetCommand implements Callable<Integer> {
         Optional<Demonstration> chosen = named(Optional.of(name)).stream().findFirst();
         List<String> members = IntStream.range(0, count).mapToObj(Devnet::name).toList();
         chosen.ifPresent(demonstration -> modules.addDefaults(demonstration.prepare(members)));
+        if (basePath.filter(Devnet::hasGenesis).isPresent()) {
+            modules.describeExistingChain();
+        }
         modules.check("devnet");
         Optional<DevnetProfiles> profiles = profilesFile.map(file -> new DevnetProfiles(terminal, file));
         Path directory = directory();

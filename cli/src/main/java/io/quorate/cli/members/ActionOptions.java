@@ -102,7 +102,7 @@ final class ActionOptions {
             names = "--module",
             paramLabel = "FILE.jar",
             description =
-                    "With --upgrade: add or replace the modules of a jar. This runs its code, without a sandbox. May be repeated.")
+                    "With --upgrade: add or replace the modules of a jar for Java 25. This checks the jar, and runs its code. May be repeated.")
     private List<Path> jars = List.of();
 
     @Option(
@@ -197,7 +197,7 @@ final class ActionOptions {
         builtIn.forEach(
                 (module, version) -> plan.addModulesBuilder().setName(module).setVersion(version));
         for (Path file : jars) {
-            ModuleJar jar = Chains.jar(file);
+            ModuleJar jar = Chains.meteredJar(file);
             for (ChainModule<?, ?, ?, ?> module : OperatorException.check("", jar::load)) {
                 ModuleSchema<?, ?, ?, ?> schema = module.schema();
                 // Without settings, a module keeps those in force.

@@ -8,6 +8,7 @@ import io.quorate.api.module.LoadedChain;
 import io.quorate.api.module.ModuleJar;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.api.text.Nearest;
+import io.quorate.chain.ModuleSource;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
@@ -39,7 +40,8 @@ public final class NewModuleOptions {
     @Option(
             names = "--module",
             paramLabel = "FILE.jar",
-            description = "Add the modules of a jar to the built-in ones. It runs without a sandbox. May be repeated.")
+            description =
+                    "Add the modules of a jar for Java 25 to the built-in ones. This checks the jar, and runs its code. May be repeated.")
     private List<Path> files = List.of();
 
     @Option(
@@ -49,6 +51,13 @@ public final class NewModuleOptions {
     private Map<String, String> settings = Map.of();
 
     private Optional<List<ModuleJar>> jars = Optional.empty();
+
+    private Function<Path, ModuleJar> reader = Chains::meteredJar;
+
+    /** Accepts unmetered jars too. The caller must refuse to go on unless the options describe a chain that exists. */
+    public void describeExistingChain() {
+        reader = Chains::jar;
+    }
 
     public boolean isDefault() {
         return files.isEmpty() && settings.isEmpty();
@@ -63,14 +72,28 @@ public final class NewModuleOptions {
 
     /** The jars, read once. */
     public List<ModuleJar> jars() {
-        jars = jars.or(() -> Optional.of(files.stream().map(Chains::jar).toList()));
+        jars = jars.or(() -> Optional.of(files.stream().map(reader).toList()));
         return jars.orElseThrow();
     }
 
     /** The modules of a development chain with these founders. Given settings replace those for development. */
     public List<ModuleSpec> developmentSpecs(List<Genesis.Member> founders) {
-        return specs(Applications.developmentModules(
-                founders.stream().map(Genesis.Member::name).toList()));
+        return specs(builtInFor(founders));
+    }
+
+    /** As {@link #developmentSpecs}, but with the older versions of built-in modules that an existing chain began with. */
+    public List<ModuleSpec> developmentSpecsLike(Genesis existing) {
+        return specs(builtInFor(existing.members()).stream()
+                .flatMap(newest -> existing.modules().stream()
+                        .filter(spec ->
+                                spec.name().equals(newest.name()) && spec.jar().isEmpty())
+                        .map(spec -> spec.version() < newest.version() ? spec : newest))
+                .toList());
+    }
+
+    private static List<ModuleSpec> builtInFor(List<Genesis.Member> founders) {
+        return Applications.developmentModules(
+                founders.stream().map(Genesis.Member::name).toList());
     }
 
     /** The modules of any other chain. */
@@ -93,8 +116,9 @@ public final class NewModuleOptions {
                 specs.add(withSettings(jar.spec(module.schema()), module.schema()));
             }
         }
-        remaining.replaceAll(spec -> withSettings(
-                spec, Applications.modules().schemas().find(spec.name()).orElseThrow()));
+        ModuleSource versions = ModuleSource.of(Applications.modules().all());
+        remaining.replaceAll(
+                spec -> withSettings(spec, versions.find(spec).orElseThrow().schema()));
         specs.addAll(0, remaining);
         List<String> names = specs.stream().map(ModuleSpec::name).toList();
         for (String name : settings.keySet()) {

@@ -76,6 +76,21 @@ public final class Chains {
         return OperatorException.check("", jar::check);
     }
 
+    /**
+     * As {@link #jar}, for a jar that is to enter a new chain or an upgrade.
+     *
+     * @throws OperatorException also if it is not metered
+     */
+    public static ModuleJar meteredJar(Path file) {
+        ModuleJar jar = jar(file);
+        if (!jar.isMetered()) {
+            throw OperatorException.usage(file + " has no module for Java 25, and new chains and upgrades take only"
+                    + " those, because they are checked and metered: compile it with --release 25"
+                    + " (maven.compiler.release in Maven; docs/build/modules.md)");
+        }
+        return jar;
+    }
+
     /** Whether a text can only be the path of a genesis file. */
     static boolean isFile(String nameOrFile) {
         return nameOrFile.contains("/") || nameOrFile.contains(".");

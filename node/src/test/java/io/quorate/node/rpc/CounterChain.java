@@ -17,7 +17,11 @@ public final class CounterChain {
     private CounterChain() {}
 
     public static InProcessCluster.Builder in(Path directory) throws IOException {
-        ModuleJar jar = ModuleJar.read(CounterModule.jar(directory));
+        return in(directory, ModuleJar.read(CounterModule.jar(directory)));
+    }
+
+    /** @param jar holds {@link CounterModule} */
+    public static InProcessCluster.Builder in(Path directory, ModuleJar jar) {
         List<ModuleSpec> specs = new ArrayList<>(Applications.modules().specs());
         specs.add(jar.spec(new CounterModule().schema()));
         JsonNode modules =

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -29,25 +30,34 @@ public final class CounterModule implements ChainModule<Int64Value, StringValue,
     private static final FailureReason RESERVED = FailureReason.of("RESERVED", "the name {} is reserved");
     private static final FailureReason NO_COUNTER = FailureReason.of("NO_COUNTER", "there is no counter {}");
 
-    /** Writes a jar that holds this class. */
+    /** Writes a metered jar that holds this class. */
     public static Path jar(Path directory) throws IOException {
         return jar(directory.resolve("counter.jar"), CounterModule.class);
     }
 
-    /** Writes a jar that holds a module of one class. */
+    /** Writes a metered jar that holds a module of one class. */
     public static Path jar(Path file, Class<?> module) throws IOException {
+        return jar(file, module, UnaryOperator.identity());
+    }
+
+    /** Writes a jar for Java 17, as chains from before 0.8.0 have them. */
+    public static Path unmeteredJar(Path file, Class<?> module) throws IOException {
+        return jar(file, module, CounterModule::forJava17);
+    }
+
+    private static Path jar(Path file, Class<?> module, UnaryOperator<byte[]> target) throws IOException {
         String name = module.getName().replace('.', '/') + ".class";
         try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(file));
                 InputStream code = module.getResourceAsStream("/" + name)) {
             out.putNextEntry(entry(name));
-            out.write(forJava17(code.readAllBytes()));
+            out.write(target.apply(code.readAllBytes()));
             out.putNextEntry(entry("META-INF/services/" + ChainModule.class.getName()));
             out.write(module.getName().getBytes(StandardCharsets.UTF_8));
         }
         return file;
     }
 
-    /** Tests are compiled for a newer Java than a jar may be, so such a module must do without its features. */
+    /** Tests are compiled for a newer Java, so such a module must do without its features. */
     private static byte[] forJava17(byte[] code) {
         ClassFile files = ClassFile.of();
         return files.transformClass(

@@ -2,24 +2,33 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
+import io.quorate.api.module.ModuleJar;
 import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.store.TableReader;
+import io.quorate.cli.options.NewModuleOptions;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.modules.log.LogTables;
 import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.config.Chains;
 import io.quorate.node.rpc.CounterModule;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.ModuleSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -66,6 +75,19 @@ class LaterModuleTest {
                 .hasToString("[{'name':'@shared','members':['alice','bob'],'retentionMillis':'0'}]".replace('\'', '"'));
         assertThat(modules("net/validator-1/genesis.json").at("/3/settings/shared"))
                 .hasToString("[]");
+    }
+
+    @Test
+    void aDevnetOfAnEarlierReleaseKeepsItsVersionOfTheLogAndItsUnmeteredJar() throws IOException {
+        Path jar = CounterModule.unmeteredJar(directory.resolve("old.jar"), CounterModule.class);
+        Genesis local = Chains.load("local");
+        ModuleSpec second = new ModuleSpec("log", 2, ByteString.EMPTY, Optional.empty());
+        List<ModuleSpec> founding = List.of(second, ModuleJar.read(jar).spec(new CounterModule().schema()));
+        NewModuleOptions options = CommandLine.populateCommand(new NewModuleOptions(), "--module", jar.toString());
+
+        options.describeExistingChain();
+
+        assertThat(options.developmentSpecsLike(local.withModules(founding))).isEqualTo(founding);
     }
 
     @Test

@@ -415,7 +415,7 @@ class ConsortiumTest {
                                 null,
                                 "-proc:none",
                                 "--release",
-                                "17",
+                                "25",
                                 "-cp",
                                 ESCROW + ":" + Shell.classPath(),
                                 file.toString()))

@@ -48,11 +48,11 @@ class EscrowExampleTest {
     void escrowSurvivesRestartsAKillSnapshotSyncAndAFaultyModuleBesideIt() throws Exception {
         shell = Shell.in(directory);
         Path faulty = directory.resolve("faulty.jar");
-        FaultyModule.writeJar(faulty);
         Cli.succeed(
                 directory,
                 "genesis new --development 4 --out DIR/genesis.json --block-interval 200ms --module " + JAR
-                        + " --module " + faulty + " --module-settings escrow={\"balances\":{\"alice\":100}}");
+                        + " --module-settings escrow={\"balances\":{\"alice\":100}}");
+        FaultyModule.addTo(directory.resolve("genesis.json"), faulty);
         cluster = InProcessCluster.in(directory)
                 .developmentChain(directory.resolve("genesis.json").toString())
                 .absent("dave")

@@ -3,23 +3,35 @@ package io.quorate.system.nightly.pages;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import com.google.protobuf.StringValue;
+import io.quorate.api.module.ModuleJar;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.Table;
+import io.quorate.node.config.GenesisFile;
 import io.quorate.node.rpc.CounterModule;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.ModuleSpec;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
 
-/** A module that misbehaves as its call says. */
+/** A module that misbehaves as its call says. Its jar is not metered, because the check would refuse it. */
 public final class FaultyModule implements ChainModule<Empty, StringValue, Empty, Empty> {
     private static final Empty NONE = Empty.getDefaultInstance();
     private static final Table<Empty> MARKS = Table.of("faulty", "marks", NONE);
 
-    static void writeJar(Path file) throws IOException {
-        CounterModule.jar(file, FaultyModule.class);
+    /** Writes the jar, and adds its module to a genesis file, as only the commands of earlier releases would. */
+    static void addTo(Path genesisFile, Path file) throws IOException {
+        Genesis genesis = GenesisFile.read(genesisFile);
+        List<ModuleSpec> modules = new ArrayList<>(genesis.modules());
+        modules.add(ModuleJar.read(CounterModule.unmeteredJar(file, FaultyModule.class))
+                .spec(new FaultyModule().schema()));
+        Files.write(genesisFile, GenesisFile.write(genesis.withModules(modules)));
     }
 
     @Override

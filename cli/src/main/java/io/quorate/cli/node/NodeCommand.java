@@ -58,7 +58,10 @@ public final class NodeCommand implements Callable<Integer>, LogFormatSource {
             description = "A TOML file with settings, named like the options; see config/node.example.toml.")
     private Optional<Path> config = Optional.empty();
 
-    @Option(names = "--print-config", description = "Print all settings with their sources, and exit.")
+    @Option(
+            names = "--print-config",
+            description = "Print all settings with their sources, and exit. For each module's jar that is not metered,"
+                    + " also list the calls that depend on the version of Java.")
     private boolean printConfig;
 
     @Option(names = "--exit-with-parent", hidden = true, description = "Stop when standard input ends.")
@@ -122,6 +125,7 @@ public final class NodeCommand implements Callable<Integer>, LogFormatSource {
             terminal.print("# In effect: " + node.identity().name() + " on chain "
                     + node.genesis().name() + " (" + node.genesis().chain() + ")");
             terminal.print("# in " + node.storage().basePath());
+            node.modules().forEach(file -> terminal.print(JarComments.of(file)));
             return 0;
         }
         if (exitWithParent) {

@@ -39,6 +39,7 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
@@ -150,11 +151,24 @@ public final class Chain implements Application {
     }
 
     /**
-     * Why this node is not ready for an upgrade, as a line that says what to do: it lacks code, or the latest call of
-     * {@link #tryUpgrade} has failed. Empty if neither is the case.
+     * Why this node is not ready for an upgrade, as a line that says what to do: it lacks code, it {@link #declines},
+     * or the latest call of {@link #tryUpgrade} has failed. Empty if none is the case.
      */
     public Optional<Rejection> unsupported(ReadableState state, GovernanceProto.Upgrade upgrade) {
         return modules.unsupported(state, upgrade);
+    }
+
+    /**
+     * Whether this node has all code for an upgrade, but is not ready because that installs an unmetered jar. If the
+     * upgrade takes effect all the same, this node executes it.
+     */
+    public boolean declines(ReadableState state, GovernanceProto.Upgrade upgrade) {
+        return modules.declined(state, upgrade).isPresent();
+    }
+
+    /** The modules in force that this node runs without a check or a meter. */
+    public List<ModuleSpec> unmeteredModules(ReadableState state) {
+        return modules.unmetered(configuration(state).modules());
     }
 
     /**
@@ -162,7 +176,7 @@ public final class Chain implements Application {
      * and a faulty module may never return.
      *
      * @param state a state that does not change meanwhile
-     * @return whether this node has the code, and the migrations succeeded
+     * @return whether this node has the code, does not decline, and the migrations succeeded
      */
     public boolean tryUpgrade(ReadableState state, GovernanceProto.Upgrade upgrade) {
         try (var _ = timer.begin(Tasks.migration(Optional.empty(), upgrade))) {

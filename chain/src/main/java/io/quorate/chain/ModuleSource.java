@@ -18,6 +18,11 @@ public interface ModuleSource {
      */
     default void checkJar(ModuleSpec spec) {}
 
+    /** Whether this node has the module's jar, and runs it without a check or a meter. No result may depend on this. */
+    default boolean isUnmetered(ModuleSpec spec) {
+        return false;
+    }
+
     /** A source of the same code that shares no loaded class of a jar with this one. It loads nothing yet. */
     default ModuleSource withNewClassLoaders() {
         return this;

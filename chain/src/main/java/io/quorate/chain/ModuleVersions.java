@@ -115,12 +115,35 @@ final class ModuleVersions {
                 .orElseGet(() -> new Rejection(RejectionCode.UPGRADE_REQUIRED, "this node lacks a module"));
     }
 
-    /** Why this node is not ready for an upgrade: it lacks code, or the latest trial has failed. */
+    /** Why this node is not ready for an upgrade: it lacks code, it declines, or the latest trial has failed. */
     Optional<Rejection> unsupported(ReadableState state, GovernanceProto.Upgrade upgrade) {
         return lacks(reading, state, upgrade)
+                .or(() -> declined(state, upgrade))
                 .or(() -> failedTrial
                         .filter(trial -> trial.upgrade().equals(upgrade))
                         .map(FailedTrial::rejection));
+    }
+
+    /**
+     * Why this node, which has all code for an upgrade, does not support it. Execution never asks, because nodes of
+     * earlier releases may have declared themselves ready.
+     */
+    Optional<Rejection> declined(ReadableState state, GovernanceProto.Upgrade upgrade) {
+        if (due(state).isPresent() || lacks(reading, state, upgrade).isPresent()) {
+            return Optional.empty();
+        }
+        return unmetered(Upgrades.listed(upgrade, new Configuration(rules.genesis(), state).modulesAfter(upgrade)))
+                .stream()
+                .findFirst()
+                .map(spec -> new Rejection(
+                        RejectionCode.UPGRADE_REQUIRED,
+                        "upgrade " + upgrade.getName() + " installs module " + spec.name()
+                                + " from a jar that is not metered: cancel it by a proposal with --cancel-upgrade,"
+                                + " and propose a jar that is compiled with --release 25"));
+    }
+
+    List<ModuleSpec> unmetered(List<ModuleSpec> specs) {
+        return specs.stream().filter(reading.source()::isUnmetered).toList();
     }
 
     private Optional<Rejection> lacks(LoadedModules code, ReadableState state, GovernanceProto.Upgrade upgrade) {
@@ -132,7 +155,7 @@ final class ModuleVersions {
 
     /** Runs the migrations of an upgrade, and discards their changes. Returns whether they succeeded. */
     boolean tryUpgrade(ReadableState state, GovernanceProto.Upgrade upgrade) {
-        if (lacks(reading, state, upgrade).isPresent()) {
+        if (lacks(reading, state, upgrade).or(() -> declined(state, upgrade)).isPresent()) {
             return false;
         }
         Optional<FailedTrial> failed;

@@ -41,6 +41,11 @@ final class JarModules implements ModuleSource {
     }
 
     @Override
+    public boolean isUnmetered(ModuleSpec spec) {
+        return jarOf(spec).filter(jar -> !jar.isMetered()).isPresent();
+    }
+
+    @Override
     public ModuleSource withNewClassLoaders() {
         return new JarModules(jars);
     }

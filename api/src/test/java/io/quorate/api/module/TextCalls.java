@@ -3,13 +3,20 @@ package io.quorate.api.module;
 import com.google.protobuf.StringValue;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.chain.Chain;
+import io.quorate.chain.governance.Governance;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
+import io.quorate.chain.module.Table;
+import io.quorate.chain.proto.GovernanceProto.Upgrade;
+import io.quorate.chain.proto.GovernanceProto.UpgradePlan;
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.store.TableStore;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.MerkleState;
+import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
@@ -43,6 +50,20 @@ final class TextCalls {
                 ? Result.decode(StringValue.getDefaultInstance(), ok.results().get(0))
                         .getValue()
                 : ((TransactionResult.Failed) result).code();
+    }
+
+    /** A state after which the next block applies an upgrade. */
+    static MerkleState withDueUpgrade(MerkleState state, Upgrade upgrade) {
+        Overlay changed = new Overlay(state);
+        new TableStore(changed, Governance.SCHEMA)
+                .put(
+                        Table.of(Governance.MODULE, "upgrade", UpgradePlan.getDefaultInstance()),
+                        "",
+                        UpgradePlan.newBuilder()
+                                .setUpgrade(upgrade)
+                                .setDue(true)
+                                .build());
+        return StateChanges.of(state, changed.changes()).over(state);
     }
 
     static Genesis developmentChain() throws IOException {

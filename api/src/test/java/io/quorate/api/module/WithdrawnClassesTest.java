@@ -167,6 +167,11 @@ class WithdrawnClassesTest {
                 .build();
     }
 
+    /** No node of this release declares itself ready for such a jar, but those of an earlier one may have. */
+    private void makeDue(Upgrade upgrade) {
+        state = TextCalls.withDueUpgrade(state, upgrade);
+    }
+
     private String execute(String call) {
         return TextCalls.execute(genesis, chain, state, "seeker", call);
     }
@@ -195,27 +200,19 @@ class WithdrawnClassesTest {
         assertThat(chain.unsupported(state, upgrade).orElseThrow().message()).contains(module + ".jar", WITHDRAWN);
     }
 
-    @Test
-    void aTrialMigrationFailsIfItSeeksAWithdrawnClass() throws IOException {
-        Upgrade upgrade = startBefore("Initializing");
+    @ParameterizedTest
+    @ValueSource(strings = {"Initializing", "Hashing"})
+    void anUpgradeWhoseMigrationOrSchemaSeeksAWithdrawnClassIsNeitherAppliedNorAbandoned(String module)
+            throws IOException {
+        makeDue(startBefore(module));
 
-        assertThat(chain.tryUpgrade(state, upgrade)).isFalse();
-        assertThat(logged).singleElement().asString().contains(WITHDRAWN);
-    }
-
-    @Test
-    void aSchemaThatSeeksAWithdrawnClassIsNotMistakenForInvalidSettings() throws IOException {
-        Upgrade upgrade = startBefore("Hashing");
-
-        assertThat(chain.tryUpgrade(state, upgrade)).isFalse();
-        assertThat(chain.unsupported(state, upgrade).orElseThrow().message()).contains("WithdrawnClassError");
+        assertThatThrownBy(() -> execute("constant"))
+                .isInstanceOf(VirtualMachineError.class)
+                .hasMessageContaining(WITHDRAWN);
     }
 
     @Test
     void inlinedConstantsAndClassesThatTheModuleCannotReachDoNotMatter() throws IOException {
-        Upgrade upgrade = startBefore("Seeker");
-        assertThat(chain.tryUpgrade(state, upgrade)).isTrue();
-
         start("Seeker");
         assertThat(execute("constant")).isEqualTo("kv");
     }

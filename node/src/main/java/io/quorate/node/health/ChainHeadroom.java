@@ -24,6 +24,7 @@ public final class ChainHeadroom {
     private static final String RAISE_BUDGET =
             "make budgets refill faster with quorate proposal new --set storage-budget-period=DURATION";
 
+    private static final String UPGRADE_TIME = "upgrade_time";
     private static final Duration LAST_CALL = Duration.ofHours(12);
 
     private ChainHeadroom() {}
@@ -67,19 +68,30 @@ public final class ChainHeadroom {
      * from some hours before the upgrade may begin, so that the critical alert comes in time.
      */
     public static Headroom ofUpgrade(Optional<Upgrade> scheduled, BlockTime now) {
-        String resource = "upgrade_time";
         String remedy = "install what quorate status names for the upgrade, and restart the node";
         if (scheduled.flatMap(Upgrade::lacks).isEmpty()) {
-            return new Headroom(resource, 1, Headroom.Level.ENOUGH, "this node lacks nothing for an upgrade", remedy);
+            return new Headroom(
+                    UPGRADE_TIME, 1, Headroom.Level.ENOUGH, "this node lacks nothing for an upgrade", remedy);
         }
         Upgrade upgrade = scheduled.orElseThrow();
         return new Headroom(
-                resource,
+                UPGRADE_TIME,
                 0,
                 now.plus(LAST_CALL).millis() < upgrade.timeMillis() ? Headroom.Level.LOW : Headroom.Level.EXHAUSTED,
                 "this node is not ready for upgrade " + upgrade.name() + ", which may begin after "
                         + Instant.ofEpochMilli(upgrade.timeMillis()) + " and then stops this node",
                 remedy);
+    }
+
+    /** In place of {@link #ofUpgrade}, if the upgrade installs an unmetered jar. It cannot stop this node, so it is never urgent. */
+    public static Headroom ofDeclinedUpgrade(String name) {
+        return new Headroom(
+                UPGRADE_TIME,
+                0,
+                Headroom.Level.LOW,
+                "this node is not ready for upgrade " + name + ", which installs a jar that is not metered",
+                "run quorate proposal new --cancel-upgrade " + name
+                        + ", and propose a jar that is compiled with --release 25");
     }
 
     private static Headroom proposals(Proposals proposals, Member member, BlockTime now) {

@@ -57,6 +57,7 @@ public enum FindingCode {
     LOW(Severity.WARNING),
     DISK(Severity.WARNING),
     CERTIFICATE(Severity.WARNING),
+    UNMETERED(Severity.WARNING),
     /** Stands for the warnings of applications, each of which has its own {@linkplain Finding#label label}. */
     APPLICATION(Severity.WARNING),
     GENESIS(Severity.INFO, Fails.READY, "The chain has not begun yet"),

@@ -2,6 +2,8 @@ package io.quorate.node.runtime;
 
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
 import io.quorate.chain.ChainQueries;
+import io.quorate.chain.governance.Configuration;
+import io.quorate.chain.proto.GovernanceProto.UpgradePlan;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.DevelopmentAdmission;
@@ -9,12 +11,14 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.health.ChainHeadroom;
 import io.quorate.node.health.DiskMonitor;
 import io.quorate.node.health.DiskSpace;
+import io.quorate.node.health.Finding;
 import io.quorate.node.health.Findings;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.LostTolerance;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeReadings;
 import io.quorate.node.health.Overload;
+import io.quorate.node.health.UnmeteredFindings;
 import io.quorate.node.health.UpgradeStatus;
 import io.quorate.node.log.DiskLog;
 import io.quorate.node.log.HealthLog;
@@ -79,8 +83,10 @@ final class PeriodicChecks {
         parts.monitoring.headroom.add(() -> List.of(overload.headroom()));
         parts.monitoring.headroom.add(this::diskHeadroom);
         parts.monitoring.headroom.add(this::chainHeadroom);
-        parts.monitoring.headroom.add(() -> List.of(ChainHeadroom.ofUpgrade(
-                scheduledUpgrade(), published.snapshot().head().time())));
+        parts.monitoring.headroom.add(() -> List.of(upgradeHeadroom()));
+        if (!parts.node.config.modules().isEmpty()) {
+            parts.monitoring.warningSources.add(this::unmeteredModules);
+        }
         events.every(FINDINGS_INTERVAL, this::reportFindings);
         parts.followState(events, () -> instruments.reportStakes(storage.store.state()));
 
@@ -195,6 +201,28 @@ final class PeriodicChecks {
                     storage.keys.operator().publicKey(),
                     now);
         }
+    }
+
+    private Headroom upgradeHeadroom() {
+        try (StateSnapshot state = storage.store.snapshot()) {
+            return Configuration.upgrade(state)
+                    .map(UpgradePlan::getUpgrade)
+                    .filter(upgrade -> parts.execution.chain.declines(state, upgrade))
+                    .map(upgrade -> ChainHeadroom.ofDeclinedUpgrade(upgrade.getName()))
+                    .orElseGet(() -> ChainHeadroom.ofUpgrade(
+                            scheduledUpgrade(), published.snapshot().head().time()));
+        }
+    }
+
+    /** A damaged database must not keep the finding that reports it from the operator. */
+    private List<Finding> unmeteredModules() {
+        return BlockStore.ifReadable(() -> {
+                    try (StateSnapshot state = storage.store.snapshot()) {
+                        return Optional.of(parts.execution.chain.unmeteredModules(state));
+                    }
+                })
+                .map(UnmeteredFindings::of)
+                .orElse(List.of());
     }
 
     /** It is found by the node key, which is the only key of a spare node that its member must have registered. */

@@ -52,10 +52,12 @@ public record DemoNode(ValidatorProcess process, Terminal terminal) {
         }
     }
 
-    /** Waits until the node finalizes another block, and returns its height. */
+    /** Waits until the node finalizes another block after block 1, which upgrades the modules, and returns its height. */
     public Height awaitNewBlock() throws InterruptedException {
         Height before = await("consensus.state", () -> Optional.of(height()));
-        return await("finalizing a block", () -> Optional.of(height()).filter(before::isBefore));
+        return await(
+                "finalizing a block",
+                () -> Optional.of(height()).filter(before::isBefore).filter(height -> height.number() > 1));
     }
 
     /** Waits until the node signs, and sees blocks become final. */

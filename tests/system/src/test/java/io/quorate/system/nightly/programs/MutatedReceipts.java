@@ -127,7 +127,7 @@ final class MutatedReceipts {
 
     private ObjectNode pick(List<ObjectNode> cases, boolean postQuantum) {
         List<ObjectNode> fitting = cases.stream()
-                .filter(vector -> vector.path("genesis").asString().matches("basic|log") != postQuantum)
+                .filter(vector -> vector.path("genesis").asString().matches("basic|log.*") != postQuantum)
                 .toList();
         return fitting.get(random.nextInt(fitting.size()));
     }
@@ -144,6 +144,7 @@ final class MutatedReceipts {
     private String forge(ObjectNode vector, Receipt receipt) {
         Wire.Receipt.Builder builder = parse(vector).toBuilder().clearSeal();
         String mutation = switch (random.nextInt(10)) {
+            case 3, 4, 5 -> mutateOpening(builder);
             case 0 -> wire.dropSigner(builder);
             case 1 -> wire.splice(builder, parse(pick(receipts, false)));
             case 2 -> mutatePin(vector, receipt);
@@ -157,6 +158,18 @@ final class MutatedReceipts {
                 builder.setSeal(ByteString.copyFrom(seal.toBytes())).build().toByteArray();
         setBytes(vector, forged);
         return mutation;
+    }
+
+    /** Changes a disclosed key but not its length, which random edits rarely do. Any other receipt gets a random edit. */
+    private String mutateOpening(Wire.Receipt.Builder receipt) {
+        if (receipt.getEntries().getRunsCount() == 0
+                || receipt.getEntries().getRuns(0).getOpeningsCount() == 0) {
+            return wire.edit(receipt);
+        }
+        byte[] opening = new byte[Hash.SIZE];
+        random.nextBytes(opening);
+        receipt.getEntriesBuilder().getRunsBuilder(0).setOpenings(0, ByteString.copyFrom(opening));
+        return "opening";
     }
 
     /** Changes one or two entries, or the time of the block, and lets all validators sign the result. */

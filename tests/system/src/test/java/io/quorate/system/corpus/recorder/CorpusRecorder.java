@@ -22,6 +22,7 @@ final class CorpusRecorder {
             Map.entry("log-batches", LogBatchesScript::record),
             Map.entry("private-logs", PrivateLogsScript::record),
             Map.entry("jars", JarsScript::record),
+            Map.entry("metered", JarsScript::recordMetered),
             Map.entry("text", JarsScript::recordText));
 
     private interface Script {

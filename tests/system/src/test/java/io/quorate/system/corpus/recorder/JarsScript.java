@@ -22,11 +22,34 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Module jars, upgrades, and the limits of work. Genesis has the escrow example, and upgrades add probe.jar. */
+/** Module jars, upgrades, and the limits of work. Genesis has the escrow example, and upgrades add probe.jar or metered.jar. */
 record JarsScript(ChainRecording chain, ModuleJar probe) {
     private static final String UPGRADE = "schedule_upgrade { name: 'next' protocol_version: 1 modules %s }";
 
     static void record(ChainRecording chain) throws IOException {
+        JarsScript script = afterEscrow(chain, "probe");
+        script.scheduling();
+        script.upgrades();
+        script.limits();
+    }
+
+    /** Ordinary Java with its work, and each way to run out of work or depth, in a check, a call, upkeep and a migration. */
+    static void recordMetered(ChainRecording chain) throws IOException {
+        JarsScript script = afterEscrow(chain, "metered");
+        script.upgrade("metered", 1);
+        Stream.of("collect 5", "collect 2000", "match 17", "date 13", "allocate 1000000", "recurse 300")
+                .forEach(each -> chain.send(OK, "a", metered(each)));
+        Stream.of("check loop", "loop 0", "allocate 3", "collect 1000000")
+                .forEach(each -> chain.send("WORK_LIMIT_EXCEEDED", "a", metered(each)));
+        Stream.of("recurse 3", "text 1").forEach(each -> chain.send("MODULE_ERROR", "a", metered(each)));
+        for (String command : List.of("loop", "allocate", "recurse", "collect")) {
+            chain.send(OK, "a", metered("upkeep " + command));
+            chain.send(OK, "b", metered("date 1"));
+        }
+        script.upgrade("metered", 2);
+    }
+
+    private static JarsScript afterEscrow(ChainRecording chain, String probe) throws IOException {
         ModuleJar escrow = chain.jar("escrow");
         ModuleSchema<?, ?, ?, ?> schema = escrow.load().get(0).schema();
         Message balances = parse(schema.settings(), "balances { key: 'a' value: 100 }");
@@ -34,11 +57,9 @@ record JarsScript(ChainRecording chain, ModuleJar probe) {
         modules.add(new ModuleSpec(
                 "escrow", 1, Encoding.embed(balances), escrow.spec(schema).jar()));
         chain.start(chain.genesis().withModules(modules));
-        JarsScript script = new JarsScript(chain, chain.jar("probe"));
+        JarsScript script = new JarsScript(chain, chain.jar(probe));
         script.escrow();
-        script.scheduling();
-        script.upgrades();
-        script.limits();
+        return script;
     }
 
     /** A module stores the words of a failure, with characters that Unicode has added up to its version 16, and with some that it never prints. */
@@ -144,6 +165,10 @@ record JarsScript(ChainRecording chain, ModuleJar probe) {
                 version,
                 probe.hash(),
                 spec.jar().orElseThrow().schema());
+    }
+
+    private static Operation metered(String command) {
+        return Operation.of("metered", StringValue.of(command));
     }
 
     private static Operation call(String command) {

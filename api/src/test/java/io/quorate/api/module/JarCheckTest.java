@@ -26,7 +26,7 @@ class JarCheckTest {
 
     @BeforeAll
     static void compile(@TempDir Path classes) throws IOException {
-        refused = new Snippets("refused.txt", 25, classes);
+        refused = new Snippets("refused.snippets", 25, classes);
     }
 
     static List<Snippet> refused() {
@@ -54,7 +54,7 @@ class JarCheckTest {
 
     @Test
     void anOlderJarLoadsUncheckedAndListsItsCallsThatDependOnJava() throws IOException {
-        Snippets old = new Snippets("unmetered.txt", 17, directory);
+        Snippets old = new Snippets("unmetered.snippets", 17, directory);
         ModuleJar jar = old.jar(old.all().getFirst(), Map.of());
 
         assertThat(jar.isMetered()).isFalse();

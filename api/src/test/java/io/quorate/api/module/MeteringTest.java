@@ -24,7 +24,7 @@ class MeteringTest {
     @BeforeAll
     static void compile(@TempDir Path first, @TempDir Path second, @TempDir Path third) throws IOException {
         working = new Snippets("working.txt", 25, first);
-        runaway = new Snippets("runaway.txt", 25, second);
+        runaway = new Snippets("runaway.snippets", 25, second);
         fixed = new Snippets("fixed.txt", 25, third);
     }
 

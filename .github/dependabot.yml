@@ -12,6 +12,7 @@ updates:
       - dependency-name: "io.quorate:*"
       - dependency-name: "com.google.protobuf:*"
         versions: ["[4.37,)"]
+      - dependency-name: "com.google.re2j:*"
       - dependency-name: "org.junit*"
         versions: ["[6,)"]
 

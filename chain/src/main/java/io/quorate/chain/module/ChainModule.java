@@ -29,24 +29,23 @@ import java.util.List;
  * }
  * }</pre>
  *
- * <p><b>Loading.</b> The class is public, has a public constructor without arguments, and is named in its jar's {@code
- * META-INF/services/io.quorate.chain.module.ChainModule}. It sees the classes of its jar, the JDK, Protobuf, this
- * package and the built-in modules, and no other class of the node. A node may load it several times. Assertions are
- * enabled. A module is trusted code: there is no sandbox.
+ * <p><b>Loading.</b> The class is compiled for Java 25, has a constructor without parameters, and is named in its jar's
+ * {@code META-INF/services/io.quorate.chain.module.ChainModule}. It sees the classes of its jar, a listed part of the JDK,
+ * Protobuf, this package and the built-in modules, and no other class of the node. A node may load it several times.
+ * Assertions are enabled. Members must trust its author: the rules below guard against mistakes only.
  *
- * <p><b>Determinism.</b> Each method must depend on its arguments only: no clock, randomness, I/O, default locale or
- * mutable field, and no iteration in hash or identity order (that includes {@code Set.of} and {@code Map.of}). One
- * instance is called from several threads. A call may be executed many times, also in blocks that are discarded. Do not
- * keep a context after the method has returned. A node whose result differs from the certified one stops.
+ * <p><b>Determinism.</b> Each method depends on its arguments only. A jar is refused if its modules can reach a clock,
+ * randomness, I/O, threads, reflection, a locale, an identity hash, an unordered collection, a handler of errors, or state
+ * that outlasts a call. One instance is called from several threads. A call may be executed many times, also in blocks that
+ * are discarded.
  *
  * <p><b>Failures.</b> A transaction is applied whole or not at all. Throw {@link FailureReason#reject} to fail it with
- * a code of your own. Any other exception, and a linkage, initializer or assertion error, fails it with
- * {@code MODULE_ERROR}. Never catch an {@link Error}: a stack overflow or an exhausted heap is a fault of one machine,
- * and must not become a result.
+ * a code of your own. Any other exception, a failed assertion, and calls that are nested more than 512 deep fail it with
+ * {@code MODULE_ERROR}.
  *
- * <p><b>Work.</b> Reads, writes, events and their bytes are metered; a transaction can afford about 3,000 small writes.
- * Above the limit it fails with {@code WORK_LIMIT_EXCEEDED}, even if the module catches the exception. The module's own
- * computation is metered only by {@link StateReader#chargeWork}, and the size of its state is not limited: bound both.
+ * <p><b>Work.</b> Reads, writes, events, instructions and allocations are metered; a transaction can afford about 3,000
+ * small writes. Above the limit it fails with {@code WORK_LIMIT_EXCEEDED}, and no handler of the module runs. The size of a
+ * module's state is not limited, so bound it.
  *
  * @param <S> the settings in genesis; {@code Empty} if there are none
  * @param <C> a call, usually a message with a {@code oneof}

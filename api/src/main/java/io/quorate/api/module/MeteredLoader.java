@@ -5,7 +5,7 @@ import io.quorate.api.module.rules.MeteredCode;
 import io.quorate.api.module.rules.RefusedJarException;
 import io.quorate.api.module.rules.SharedClasses;
 import io.quorate.api.module.runtime.Meter;
-import io.quorate.api.module.runtime.Texts;
+import io.quorate.api.module.runtime.ObjectTexts;
 import io.quorate.chain.Chain;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.work.WorkMeter;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Loads the rewritten classes of a metered jar. See metering.md. Thread-safe. */
-final class MeteredLoader extends ModuleLoader implements Texts.Loader {
+final class MeteredLoader extends ModuleLoader implements ObjectTexts.Loader {
     private final MeteredCode code;
     private final Optional<ClassLoader> messages;
 

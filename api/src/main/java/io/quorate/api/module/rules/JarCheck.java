@@ -60,20 +60,20 @@ final class JarCheck {
     private static final String NO_THREADS = "a module has no threads: remove it";
 
     private final JarClasses classes;
-    private final Calls calls;
+    private final CallRules calls;
     private final boolean isMetered;
     private final List<Refusal> refusals = new ArrayList<>();
 
     private String place = "";
 
-    private JarCheck(JarClasses classes, Calls calls, boolean isMetered) {
+    private JarCheck(JarClasses classes, CallRules calls, boolean isMetered) {
         this.classes = classes;
         this.calls = calls;
         this.isMetered = isMetered;
     }
 
     /** @param isMetered false if the jar runs without the stand-ins, so that its regular expressions are the JDK's */
-    static List<Refusal> refusals(JarClasses classes, Calls calls, Reach reach, boolean isMetered) {
+    static List<Refusal> refusals(JarClasses classes, CallRules calls, Reach reach, boolean isMetered) {
         JarCheck check = new JarCheck(classes, calls, isMetered);
         reach.classes().forEach(check::supertypes);
         reach.methods().forEach(check::method);
@@ -98,7 +98,7 @@ final class JarCheck {
                 });
     }
 
-    private void method(Member member) {
+    private void method(ClassMember member) {
         ClassModel type = classes.own(member.owner()).orElseThrow();
         MethodModel method = classes.method(member).orElseThrow();
         List<CodeElement> code = method.code().map(each -> each.elementList()).orElse(List.of());
@@ -136,7 +136,7 @@ final class JarCheck {
         }
     }
 
-    private static String place(ClassModel type, Member method, int line) {
+    private static String place(ClassModel type, ClassMember method, int line) {
         String file = type.findAttribute(Attributes.sourceFile())
                 .map(source -> source.sourceFile().stringValue())
                 .orElse("line");
@@ -144,7 +144,7 @@ final class JarCheck {
         return method.owner() + (isNamed ? "." + method.name() : "") + (line > 0 ? " (" + file + ":" + line + ")" : "");
     }
 
-    private void declaration(Member member, MethodModel method) {
+    private void declaration(ClassMember member, MethodModel method) {
         if (method.flags().has(AccessFlag.NATIVE)) {
             refuse("is native", "a module runs only Java: write it in Java");
         }
@@ -177,18 +177,20 @@ final class JarCheck {
                         && code.stream()
                                 .anyMatch(each -> each instanceof InvokeInstruction call
                                         && (call.name().equalsString("addSuppressed")
-                                                || Member.of(call).owner().equals(MatchException.class.getName()))));
+                                                || ClassMember.of(call)
+                                                        .owner()
+                                                        .equals(MatchException.class.getName()))));
         if (exists(caught) && isError && !isOfCompiler) {
             refuse("catches " + caught, "an error may occur on one machine only: catch the exceptions that you expect");
         }
     }
 
     /** @param literal the last of the string constants that directly precede the instruction */
-    private void instruction(Member method, Instruction instruction, Optional<String> literal) {
+    private void instruction(ClassMember method, Instruction instruction, Optional<String> literal) {
         switch (instruction) {
             case InvokeInstruction call -> {
                 if (exists(call.owner().asSymbol())) {
-                    calls.rule(call).ifPresent(rule -> apply(Member.of(call), rule, literal));
+                    calls.rule(call).ifPresent(rule -> apply(ClassMember.of(call), rule, literal));
                 }
             }
             case FieldInstruction access -> field(method, access);
@@ -211,8 +213,8 @@ final class JarCheck {
         }
     }
 
-    private void field(Member method, FieldInstruction access) {
-        Member field = Member.of(access);
+    private void field(ClassMember method, FieldInstruction access) {
+        ClassMember field = ClassMember.of(access);
         if (access.opcode() == Opcode.PUTSTATIC && !method.name().equals(ConstantDescs.CLASS_INIT_NAME)) {
             refuse("changes the static field " + field, "each node would have its own value: keep it in a table");
         } else if (exists(field.owner()) && classes.declared(field).isEmpty()) {
@@ -238,11 +240,11 @@ final class JarCheck {
         }
     }
 
-    private void apply(Member member, Rule rule, Optional<String> literal) {
+    private void apply(ClassMember member, LibraryRule rule, Optional<String> literal) {
         switch (rule) {
-            case Rule.Refused refused ->
+            case LibraryRule.Refused refused ->
                 refusals.add(new Refusal(place, "uses " + member, refused.reason(), refused.dependsOnVersion()));
-            case Rule.Priced priced -> {
+            case LibraryRule.Priced priced -> {
                 boolean takesExpression = priced.standIn()
                                 .filter(method -> method.getDeclaringClass() == Regexes.class)
                                 .isPresent()
@@ -257,7 +259,7 @@ final class JarCheck {
         }
     }
 
-    private void expression(Member member, Optional<String> literal) {
+    private void expression(ClassMember member, Optional<String> literal) {
         if (isMetered) {
             try {
                 literal.ifPresent(Regex::of);
@@ -277,7 +279,7 @@ final class JarCheck {
     }
 
     private boolean exists(ClassDesc type) {
-        return type.isArray() ? exists(type.componentType()) : type.isPrimitive() || exists(Member.nameOf(type));
+        return type.isArray() ? exists(type.componentType()) : type.isPrimitive() || exists(ClassMember.nameOf(type));
     }
 
     private boolean exists(String name) {

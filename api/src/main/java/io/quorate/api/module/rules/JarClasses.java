@@ -198,7 +198,7 @@ public final class JarClasses {
     }
 
     /** The method that a class of the module's own declares. */
-    Optional<MethodModel> method(Member member) {
+    Optional<MethodModel> method(ClassMember member) {
         return own(member.owner()).stream()
                 .flatMap(model -> model.methods().stream())
                 .filter(method -> member.is(
@@ -207,12 +207,12 @@ public final class JarClasses {
     }
 
     /** The member as one of the module's own classes declares it; empty if it belongs to a library. */
-    Optional<Member> declared(Member member) {
+    Optional<ClassMember> declared(ClassMember member) {
         return (member.isConstructor() ? List.of(member.owner()) : hierarchy(member.owner()))
                 .stream().map(member::in).filter(this::declares).findFirst();
     }
 
-    private boolean declares(Member member) {
+    private boolean declares(ClassMember member) {
         return member.isMethod()
                 ? method(member).isPresent()
                 : own(member.owner()).stream()
@@ -220,7 +220,7 @@ public final class JarClasses {
                         .anyMatch(field -> field.fieldName().equalsString(member.name()));
     }
 
-    boolean isEnumConstant(Member field) {
+    boolean isEnumConstant(ClassMember field) {
         return isSubtype(field.owner(), Enum.class)
                 && field.descriptor().equals(ClassDesc.of(field.owner()).descriptorString());
     }
@@ -228,7 +228,7 @@ public final class JarClasses {
     /** For computing the frames of rewritten code. A missing class does no harm, since the code that would use it is refused. */
     ClassHierarchyResolver resolver() {
         return type -> {
-            String name = Member.nameOf(type);
+            String name = ClassMember.nameOf(type);
             boolean isInterface = model(name)
                     .map(model -> model.flags().has(AccessFlag.INTERFACE))
                     .orElseGet(() -> library(name).filter(Class::isInterface).isPresent());
@@ -242,6 +242,6 @@ public final class JarClasses {
     }
 
     static String nameOf(ClassEntry entry) {
-        return Member.nameOf(entry.asSymbol());
+        return ClassMember.nameOf(entry.asSymbol());
     }
 }

@@ -20,13 +20,13 @@ final class Library {
 
     private static final String OBJECT = Object.class.getName();
 
-    private static final Rule UNLISTED = new Rule.Refused(
+    private static final LibraryRule UNLISTED = new LibraryRule.Refused(
             "the rules for modules do not allow it: choose from the list in docs/spec/metering.md", true);
 
     static final List<Line> LINES = parse(SharedClasses.text("library-1.txt"));
 
     /** @param rule gives the rule for a member, unless the line's stand-in lacks that overload */
-    record Line(List<String> classes, List<String> members, Function<Member, Optional<Rule>> rule) {
+    record Line(List<String> classes, List<String> members, Function<ClassMember, Optional<LibraryRule>> rule) {
         boolean covers(String type) {
             return classes.stream().anyMatch(pattern -> matches(pattern, 0, type, 0));
         }
@@ -47,7 +47,7 @@ final class Library {
      *
      * @param types the class that the instruction names and its supertypes, the nearest first
      */
-    static Rule rule(Member member, List<String> types, boolean isShared) {
+    static LibraryRule rule(ClassMember member, List<String> types, boolean isShared) {
         List<String> searched = new ArrayList<>(member.isConstructor() ? types.subList(0, 1) : types);
         // That a class is Serializable, for example, says nothing about its methods.
         searched.removeIf(type -> type.startsWith("java.io.") && !type.equals(member.owner()));
@@ -92,8 +92,8 @@ final class Library {
             if (Character.isDigit(head.getFirst().charAt(0))) {
                 lines.add(new Line(classes, tail, member -> priced(head, member)));
             } else {
-                Rule refused =
-                        new Rule.Refused(String.join(" ", tail), head.getFirst().equals("version"));
+                LibraryRule refused = new LibraryRule.Refused(
+                        String.join(" ", tail), head.getFirst().equals("version"));
                 lines.add(new Line(classes, head.subList(1, head.size()), _ -> Optional.of(refused)));
             }
         }
@@ -104,7 +104,7 @@ final class Library {
         return List.of(text.strip().split("\\s+", -1));
     }
 
-    private static Optional<Rule> priced(List<String> head, Member member) {
+    private static Optional<LibraryRule> priced(List<String> head, ClassMember member) {
         int arrow = head.indexOf("->");
         Optional<Method> standIn = arrow < 0 ? Optional.empty() : standIn(head.getLast(), member);
         List<Charge> charges = head.subList(1, arrow < 0 ? head.size() : arrow).stream()
@@ -112,11 +112,11 @@ final class Library {
                 .toList();
         return arrow >= 0 && standIn.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Rule.Priced(Integer.parseInt(head.getFirst()), charges, standIn));
+                : Optional.of(new LibraryRule.Priced(Integer.parseInt(head.getFirst()), charges, standIn));
     }
 
     /** The method with the member's parameters after an optional receiver, or else one with variable arguments. */
-    private static Optional<Method> standIn(String target, Member member) {
+    private static Optional<Method> standIn(String target, ClassMember member) {
         String[] parts = target.split("\\.", -1);
         String name = parts.length > 1 ? parts[1] : member.name();
         List<ClassDesc> wanted =
@@ -133,7 +133,7 @@ final class Library {
     private static boolean takes(Method method, String owner, List<ClassDesc> wanted) {
         List<ClassDesc> given = parameters(method);
         if (given.size() == wanted.size() + 1) {
-            String receiver = Member.nameOf(given.getFirst());
+            String receiver = ClassMember.nameOf(given.getFirst());
             return (receiver.equals(owner) || receiver.equals(OBJECT))
                     && given.subList(1, given.size()).equals(wanted);
         }

@@ -11,7 +11,7 @@ import static java.lang.constant.ConstantDescs.CD_void;
 
 import io.quorate.api.module.runtime.Charge;
 import io.quorate.api.module.runtime.Meter;
-import io.quorate.api.module.runtime.Texts;
+import io.quorate.api.module.runtime.ObjectTexts;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
@@ -46,7 +46,7 @@ final class LibraryCalls {
         this.operandArray = firstFree;
     }
 
-    void call(InvokeInstruction call, Rule.Priced rule) {
+    void call(InvokeInstruction call, LibraryRule.Priced rule) {
         List<ClassDesc> types = new ArrayList<>(call.typeSymbol().parameterList());
         if (rule.charges().isEmpty()
                 && rule.standIn().isEmpty()
@@ -99,7 +99,8 @@ final class LibraryCalls {
         for (Operand operand : spill(call.typeSymbol().parameterList())) {
             load(operand);
             if (!operand.type().isPrimitive() && !operand.type().equals(CD_String)) {
-                body.invokestatic(Library.describe(Texts.class), "valueOf", MethodTypeDesc.of(CD_String, CD_Object));
+                body.invokestatic(
+                        Library.describe(ObjectTexts.class), "valueOf", MethodTypeDesc.of(CD_String, CD_Object));
             }
             types.add(operand.type().isPrimitive() ? operand.type() : CD_String);
         }

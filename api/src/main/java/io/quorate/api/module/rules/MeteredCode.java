@@ -23,7 +23,7 @@ public final class MeteredCode {
     private final Rewriter rewriter;
     private final Map<String, Optional<byte[]>> rewritten = new TreeMap<>();
 
-    private MeteredCode(JarClasses classes, List<String> modules, Calls calls, Reach reach) {
+    private MeteredCode(JarClasses classes, List<String> modules, CallRules calls, Reach reach) {
         this.classes = classes;
         this.modules = List.copyOf(modules);
         this.used = List.copyOf(reach.classes());
@@ -46,7 +46,7 @@ public final class MeteredCode {
                 throw new RefusedJarException("the module's class " + module + " is missing");
             }
         }
-        Calls calls = new Calls(classes);
+        CallRules calls = new CallRules(classes);
         Reach reach = new Reach(classes, modules);
         List<Refusal> refusals = JarCheck.refusals(classes, calls, reach, true);
         if (!refusals.isEmpty()) {
@@ -63,7 +63,7 @@ public final class MeteredCode {
      * @throws RefusedJarException if a class is malformed
      */
     public static List<Refusal> dependingOnJava(JarClasses classes) {
-        return JarCheck.refusals(classes, new Calls(classes), new Reach(classes, classes.modules()), false).stream()
+        return JarCheck.refusals(classes, new CallRules(classes), new Reach(classes, classes.modules()), false).stream()
                 .filter(Refusal::dependsOnVersion)
                 .toList();
     }

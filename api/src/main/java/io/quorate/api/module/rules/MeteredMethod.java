@@ -7,8 +7,8 @@ import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_long;
 import static java.lang.constant.ConstantDescs.CD_void;
 
-import io.quorate.api.module.runtime.Identity;
 import io.quorate.api.module.runtime.Meter;
+import io.quorate.api.module.runtime.Sameness;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
@@ -49,7 +49,7 @@ import java.util.stream.Stream;
 final class MeteredMethod {
     static final ClassDesc METER = Library.describe(Meter.class);
 
-    private static final ClassDesc IDENTITY = Library.describe(Identity.class);
+    private static final ClassDesc IDENTITY = Library.describe(Sameness.class);
 
     private static final int METHOD = 10;
     private static final int BLOCK = 2;
@@ -64,7 +64,7 @@ final class MeteredMethod {
     private record Guard(Label guard, Label handler) {}
 
     private final JarClasses classes;
-    private final Calls calls;
+    private final CallRules calls;
     private final CodeAttribute code;
     private final CodeBuilder body;
     private final LibraryCalls library;
@@ -74,7 +74,7 @@ final class MeteredMethod {
     private final int meter;
     private final int depth;
 
-    MeteredMethod(JarClasses classes, Calls calls, Member method, CodeModel code, CodeBuilder body) {
+    MeteredMethod(JarClasses classes, CallRules calls, ClassMember method, CodeModel code, CodeBuilder body) {
         this.classes = classes;
         this.calls = calls;
         this.code = (CodeAttribute) code;
@@ -169,7 +169,7 @@ final class MeteredMethod {
     private long price(CodeElement element) {
         return switch (element) {
             case InvokeInstruction call ->
-                1 + priced(call).map(Rule.Priced::units).orElse(0);
+                1 + priced(call).map(LibraryRule.Priced::units).orElse(0);
             case InvokeDynamicInstruction call ->
                 1
                         + object(call.typeSymbol().parameterCount()
@@ -195,8 +195,8 @@ final class MeteredMethod {
                 .count();
     }
 
-    private Optional<Rule.Priced> priced(InvokeInstruction call) {
-        return calls.rule(call).map(Rule.Priced.class::cast);
+    private Optional<LibraryRule.Priced> priced(InvokeInstruction call) {
+        return calls.rule(call).map(LibraryRule.Priced.class::cast);
     }
 
     private void write(Instruction instruction) {

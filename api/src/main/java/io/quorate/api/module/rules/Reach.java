@@ -27,18 +27,18 @@ import java.util.stream.Stream;
 final class Reach {
     private final JarClasses classes;
     private final Set<String> used = new TreeSet<>();
-    private final Set<Member> methods = new TreeSet<>();
-    private final Set<Member> virtualCalls = new TreeSet<>();
-    private final Deque<Member> pending = new ArrayDeque<>();
+    private final Set<ClassMember> methods = new TreeSet<>();
+    private final Set<ClassMember> virtualCalls = new TreeSet<>();
+    private final Deque<ClassMember> pending = new ArrayDeque<>();
 
     Reach(JarClasses classes, Iterable<String> modules) {
         this.classes = classes;
         for (String module : modules) {
             use(module);
-            add(new Member(module, ConstantDescs.INIT_NAME, "()V"));
+            add(new ClassMember(module, ConstantDescs.INIT_NAME, "()V"));
         }
         while (!pending.isEmpty()) {
-            Member method = pending.remove();
+            ClassMember method = pending.remove();
             classes.method(method).flatMap(MethodModel::code).ifPresent(code -> code.forEach(this::follow));
         }
     }
@@ -48,12 +48,12 @@ final class Reach {
         return Collections.unmodifiableSet(used);
     }
 
-    Set<Member> methods() {
+    Set<ClassMember> methods() {
         return Collections.unmodifiableSet(methods);
     }
 
-    static Member member(ClassModel type, MethodModel method) {
-        return new Member(
+    static ClassMember member(ClassModel type, MethodModel method) {
+        return new ClassMember(
                 JarClasses.nameOf(type.thisClass()),
                 method.methodName().stringValue(),
                 method.methodType().stringValue());
@@ -62,7 +62,7 @@ final class Reach {
     private void follow(CodeElement element) {
         switch (element) {
             case InvokeInstruction call -> {
-                Member member = Member.of(call);
+                ClassMember member = ClassMember.of(call);
                 use(member.owner());
                 classes.declared(member).ifPresent(this::add);
                 boolean isVirtual = call.opcode() == Opcode.INVOKEVIRTUAL || call.opcode() == Opcode.INVOKEINTERFACE;
@@ -71,15 +71,15 @@ final class Reach {
                 }
             }
             case InvokeDynamicInstruction call -> {
-                use(Member.nameOf(call.typeSymbol().returnType()));
+                use(ClassMember.nameOf(call.typeSymbol().returnType()));
                 MethodReferences.target(call)
-                        .ifPresent(target -> add(new Member(
-                                Member.nameOf(target.owner()), target.methodName(), target.lookupDescriptor())));
+                        .ifPresent(target -> add(new ClassMember(
+                                ClassMember.nameOf(target.owner()), target.methodName(), target.lookupDescriptor())));
             }
-            case FieldInstruction access -> use(Member.of(access).owner());
+            case FieldInstruction access -> use(ClassMember.of(access).owner());
             case NewObjectInstruction creation -> use(JarClasses.nameOf(creation.className()));
             case ConstantInstruction constant
-            when constant.constantValue() instanceof ClassDesc type -> use(Member.nameOf(type));
+            when constant.constantValue() instanceof ClassDesc type -> use(ClassMember.nameOf(type));
             default -> {}
         }
     }
@@ -99,7 +99,7 @@ final class Reach {
         for (String type : classes.hierarchy(name)) {
             classes.own(type)
                     .ifPresent(model -> model.methods().forEach(method -> {
-                        Member member = member(model, method);
+                        ClassMember member = member(model, method);
                         boolean isCalledByJava = method.flags().has(AccessFlag.STATIC)
                                 ? member.name().equals(ConstantDescs.CLASS_INIT_NAME)
                                         || (member.name().equals("values")
@@ -112,7 +112,7 @@ final class Reach {
         }
     }
 
-    private void add(Member method) {
+    private void add(ClassMember method) {
         if (classes.method(method).isPresent() && methods.add(method)) {
             pending.add(method);
         }

@@ -5,8 +5,8 @@ import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_void;
 
 import io.quorate.api.module.runtime.BrokenRuleError;
-import io.quorate.api.module.runtime.Records;
-import io.quorate.api.module.runtime.Texts;
+import io.quorate.api.module.runtime.ObjectTexts;
+import io.quorate.api.module.runtime.RecordValues;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeBuilder;
@@ -23,11 +23,11 @@ final class Rewriter {
     private static final ClassDesc RECORD = Library.describe(Record.class);
 
     private final JarClasses classes;
-    private final Calls calls;
-    private final Set<Member> reached;
+    private final CallRules calls;
+    private final Set<ClassMember> reached;
     private final ClassFile files;
 
-    Rewriter(JarClasses classes, Calls calls, Set<Member> reached) {
+    Rewriter(JarClasses classes, CallRules calls, Set<ClassMember> reached) {
         this.classes = classes;
         this.calls = calls;
         this.reached = reached;
@@ -63,7 +63,7 @@ final class Rewriter {
         });
     }
 
-    private void write(CodeBuilder body, Member member, MethodModel method, CodeModel code) {
+    private void write(CodeBuilder body, ClassMember member, MethodModel method, CodeModel code) {
         if (!reached.contains(member)) {
             ClassDesc error = Library.describe(BrokenRuleError.class);
             body.new_(error)
@@ -73,11 +73,11 @@ final class Rewriter {
                     .athrow();
         } else if (isOfRecord(method) && member.name().equals("hashCode")) {
             body.aload(0)
-                    .invokestatic(Library.describe(Records.class), "hashCode", MethodTypeDesc.of(CD_int, RECORD))
+                    .invokestatic(Library.describe(RecordValues.class), "hashCode", MethodTypeDesc.of(CD_int, RECORD))
                     .ireturn();
         } else if (isOfRecord(method) && member.name().equals("toString")) {
             body.aload(0)
-                    .invokestatic(Library.describe(Texts.class), "ofRecord", MethodTypeDesc.of(CD_String, RECORD))
+                    .invokestatic(Library.describe(ObjectTexts.class), "ofRecord", MethodTypeDesc.of(CD_String, RECORD))
                     .areturn();
         } else if (calls.isUnmetered(member)) {
             code.forEach(body::with);

@@ -121,7 +121,7 @@ final class Sizes {
             case Map.Entry<?, ?> entry -> Arrays.asList(entry.getKey(), entry.getValue());
             case Optional<?> optional -> optional.isPresent() ? List.of(optional.get()) : List.of();
             case Object[] array -> Arrays.asList(array);
-            case Record record -> Records.components(record);
+            case Record record -> RecordValues.components(record);
             default -> List.of();
         };
     }

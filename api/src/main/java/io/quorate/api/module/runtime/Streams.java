@@ -112,7 +112,7 @@ public final class Streams {
             CharSequence delimiter, CharSequence prefix, CharSequence suffix) {
         return Collectors.collectingAndThen(
                 Collectors.toList(),
-                parts -> Texts.join("", new CharSequence[] {prefix, Texts.join(delimiter, parts), suffix}));
+                parts -> ObjectTexts.join("", new CharSequence[] {prefix, ObjectTexts.join(delimiter, parts), suffix}));
     }
 
     /** Charges for an element that goes into a sorted collection or a hash table. */

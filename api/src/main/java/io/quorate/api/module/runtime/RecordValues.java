@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Reads and hashes records. The hash code of a module's record decides how often a hash table calls its {@code compareTo}, which is
  * metered. So it must not include the identity hash of an enum or a message, as the JDK's does. Stateless.
  */
-public final class Records {
+public final class RecordValues {
     /** Unlike the JDK's 31, this leaves a caller no simple way to choose many keys with one hash code. */
     private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
@@ -37,7 +37,7 @@ public final class Records {
         }
     };
 
-    private Records() {}
+    private RecordValues() {}
 
     /** Is the {@code hashCode} of a module's records. Only hash tables call it, and the operation on the table has paid for it. */
     public static int hashCode(Record record) {
@@ -76,7 +76,7 @@ public final class Records {
             case Message message -> hash(Encoding.embed(message));
             case ByteString bytes -> hash(bytes.toString(StandardCharsets.ISO_8859_1));
             case Set<?> _, Map<?, ?> _ ->
-                Sizes.parts(value).stream().mapToLong(Records::hash).sum();
+                Sizes.parts(value).stream().mapToLong(RecordValues::hash).sum();
             case Record _, List<?> _, Map.Entry<?, ?> _, Optional<?> _ -> {
                 long hash = 1;
                 for (Object part : Sizes.parts(value)) {

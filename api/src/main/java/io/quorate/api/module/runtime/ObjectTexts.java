@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Stands in for the methods that turn any object into text. It knows only the values whose text is the same on every node. Stateless. */
-public final class Texts {
+public final class ObjectTexts {
     private static final int VALUE = 200;
 
     /** Whether a class of a module has a {@code toString}. */
@@ -33,7 +33,7 @@ public final class Texts {
     /** Marks the class loaders of modules. */
     public interface Loader {}
 
-    private Texts() {}
+    private ObjectTexts() {}
 
     public static String toString(Object value) {
         return valueOf(Objects.requireNonNull(value));
@@ -81,8 +81,8 @@ public final class Texts {
 
     /** Is the {@code toString} of a module's records. */
     public static String ofRecord(Record record) {
-        List<Field> fields = Records.fields(record);
-        List<?> values = Records.components(record);
+        List<Field> fields = RecordValues.fields(record);
+        List<?> values = RecordValues.components(record);
         StringBuilder text = new StringBuilder(record.getClass().getSimpleName()).append('[');
         for (int at = 0; at < fields.size(); at++) {
             append(

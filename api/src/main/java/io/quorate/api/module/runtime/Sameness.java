@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Stands in for the operator == on objects. Whether two equal strings or boxed numbers are one object depends on caches and on the options
  * of the JVM, so such values are the same if they are equal. Stateless.
  */
-public final class Identity {
-    private Identity() {}
+public final class Sameness {
+    private Sameness() {}
 
     @SuppressWarnings("ReferenceEquality") // that is the operator
     public static boolean isSame(@Nullable Object first, @Nullable Object second, Meter meter) {

@@ -13,19 +13,20 @@ import java.util.stream.Collectors;
  *
  * @param owner the binary name of the class
  */
-record Member(String owner, String name, String descriptor) implements Comparable<Member> {
-    private static final Comparator<Member> ORDER =
-            Comparator.comparing(Member::owner).thenComparing(Member::name).thenComparing(Member::descriptor);
+record ClassMember(String owner, String name, String descriptor) implements Comparable<ClassMember> {
+    private static final Comparator<ClassMember> ORDER = Comparator.comparing(ClassMember::owner)
+            .thenComparing(ClassMember::name)
+            .thenComparing(ClassMember::descriptor);
 
-    static Member of(InvokeInstruction call) {
-        return new Member(
+    static ClassMember of(InvokeInstruction call) {
+        return new ClassMember(
                 nameOf(call.owner().asSymbol()),
                 call.name().stringValue(),
                 call.type().stringValue());
     }
 
-    static Member of(FieldInstruction access) {
-        return new Member(
+    static ClassMember of(FieldInstruction access) {
+        return new ClassMember(
                 nameOf(access.owner().asSymbol()),
                 access.name().stringValue(),
                 access.type().stringValue());
@@ -52,8 +53,8 @@ record Member(String owner, String name, String descriptor) implements Comparabl
     }
 
     /** The same member of another class. */
-    Member in(String type) {
-        return new Member(type, name, descriptor);
+    ClassMember in(String type) {
+        return new ClassMember(type, name, descriptor);
     }
 
     /** As the list of the library writes it, such as {@code indexOf(String,int)}. */
@@ -67,7 +68,7 @@ record Member(String owner, String name, String descriptor) implements Comparabl
     }
 
     @Override
-    public int compareTo(Member other) {
+    public int compareTo(ClassMember other) {
         return ORDER.compare(this, other);
     }
 

@@ -9,20 +9,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Decides for the instructions of one jar whether they use the module's own code, or else which rule applies. Not thread-safe. */
-final class Calls {
-    private static final Rule FREE = new Rule.Priced(0, List.of(), Optional.empty());
-    private static final Rule NEW_ARRAY = new Rule.Priced(100, List.of(Charge.MAKES), Optional.empty());
+final class CallRules {
+    private static final LibraryRule FREE = new LibraryRule.Priced(0, List.of(), Optional.empty());
+    private static final LibraryRule NEW_ARRAY = new LibraryRule.Priced(100, List.of(Charge.MAKES), Optional.empty());
 
     private final JarClasses classes;
-    private final Map<Member, Rule> rules = new TreeMap<>();
+    private final Map<ClassMember, LibraryRule> rules = new TreeMap<>();
 
-    Calls(JarClasses classes) {
+    CallRules(JarClasses classes) {
         this.classes = classes;
     }
 
     /** The rule for a call; empty if it goes to a method of the module, which charges for itself. */
-    Optional<Rule> rule(InvokeInstruction call) {
-        Member member = Member.of(call);
+    Optional<LibraryRule> rule(InvokeInstruction call) {
+        ClassMember member = ClassMember.of(call);
         if (call.owner().asSymbol().isArray()) {
             return Optional.of(member.name().equals("clone") ? NEW_ARRAY : listed(member.in(Object.class.getName())));
         }
@@ -31,7 +31,7 @@ final class Calls {
             return Optional.of(
                     classes.isSubtype(member.owner(), Enum.class)
                             ? FREE
-                            : new Rule.Refused(
+                            : new LibraryRule.Refused(
                                     "the text of the superclass includes an identity hash: join the fields that you need",
                                     false));
         }
@@ -39,7 +39,7 @@ final class Calls {
     }
 
     /** The rule for a field that the module does not declare. */
-    Rule ruleOfField(Member field) {
+    LibraryRule ruleOfField(ClassMember field) {
         return classes.isEnumConstant(field) ? FREE : listed(field);
     }
 
@@ -47,14 +47,14 @@ final class Calls {
      * Whether a method of the module counts as one of the library, which is priced where it is called. The JDK calls these methods too,
      * as often as its caches and hash codes make it.
      */
-    boolean isUnmetered(Member method) {
+    boolean isUnmetered(ClassMember method) {
         return method.is("equals", "(Ljava/lang/Object;)Z")
                 || method.is("hashCode", "()I")
                 || (method.signature().equals("values()") && classes.isSubtype(method.owner(), Enum.class));
     }
 
     /** The rule that the list of the library has for a member. */
-    Rule listed(Member member) {
+    LibraryRule listed(ClassMember member) {
         return rules.computeIfAbsent(member, _ -> {
             List<String> types = classes.hierarchy(member.owner());
             boolean isShared = SharedClasses.SHARED.contains(member.owner()) && !classes.isGenerated(member.owner());

@@ -69,7 +69,7 @@ public class MeteredModule implements ChainModule<Empty, StringValue, StringValu
     public void beginBlock(WriteContext context) {
         context.get(NOTES, "upkeep").ifPresent(command -> {
             context.put(NOTES, "last upkeep", StringValue.of("" + context.height().number()));
-            run(command.getValue(), 3, context.time().millis());
+            run(command.getValue(), 2_000_000_000, context.time().millis());
         });
     }
 
@@ -98,8 +98,8 @@ public class MeteredModule implements ChainModule<Empty, StringValue, StringValu
                 }
                 yield "";
             }
-            case "allocate" -> new byte[number == 3 ? 2_000_000_000 : number].length;
-            case "recurse" -> number == 0 ? "" : run(command, number == 3 ? 3 : number - 1, millis);
+            case "allocate" -> new byte[number].length;
+            case "recurse" -> number == 0 ? "" : run(command, number - 1, millis);
             case "collect" -> totals(number);
             case "match" -> ("order-" + number).replaceAll("\\b([a-z]+)-(\\d{1,4})", "$2 $1");
             case "date" -> LocalDate.ofInstant(Instant.ofEpochMilli(millis), ZoneOffset.UTC).plusMonths(number);

@@ -39,10 +39,10 @@ record JarsScript(ChainRecording chain, ModuleJar probe) {
         script.upgrade("metered", 1);
         Stream.of("collect 5", "collect 2000", "match 17", "date 13", "allocate 1000000", "recurse 300")
                 .forEach(each -> chain.send(OK, "a", metered(each)));
-        Stream.of("check loop", "loop 0", "allocate 3", "collect 1000000")
+        Stream.of("check loop", "loop 0", "allocate 2000000000", "collect 1000000")
                 .forEach(each -> chain.send("WORK_LIMIT_EXCEEDED", "a", metered(each)));
-        Stream.of("recurse 3", "text 1").forEach(each -> chain.send("MODULE_ERROR", "a", metered(each)));
-        for (String command : List.of("loop", "allocate", "recurse", "collect")) {
+        Stream.of("recurse 600", "text 1").forEach(each -> chain.send("MODULE_ERROR", "a", metered(each)));
+        for (String command : List.of("loop", "allocate", "recurse", "fill")) {
             chain.send(OK, "a", metered("upkeep " + command));
             chain.send(OK, "b", metered("date 1"));
         }

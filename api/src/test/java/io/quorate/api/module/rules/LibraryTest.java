@@ -23,6 +23,7 @@ import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -105,7 +106,7 @@ class LibraryTest {
         for (Class<?> type : types()) {
             List<String> own = Stream.concat(
                             executables(type).map(each -> member(type, each).signature()),
-                            Stream.of(type.getFields()).map(field -> field.getName()))
+                            Stream.of(type.getFields()).map(Field::getName))
                     .toList();
             library.hierarchy(type.getName())
                     .forEach(each -> signatures

@@ -94,7 +94,8 @@ final class Snippets {
                 snippet.type().getBytes(StandardCharsets.UTF_8));
         more.forEach((name, text) -> files.put(name, text.getBytes(StandardCharsets.UTF_8)));
         try {
-            return ModuleJar.read(Files.write(directory.resolve(snippet.type() + ".jar"), ModuleSources.jar(files)));
+            return ModuleJar.read(
+                    Files.write(Files.createTempFile(directory, snippet.type(), ".jar"), ModuleSources.jar(files)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,6 +3,7 @@ package quorate
 // The cases that all four clients share (sdk/input-cases.json). No test contacts a host that they name.
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"net/url"
@@ -61,7 +62,7 @@ func tokenOf(given Node) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return client.nodes[0].token()
+	return client.nodes[0].token(context.Background())
 }
 
 const sampleToken = "0123456789abcdef"

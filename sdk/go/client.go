@@ -36,7 +36,7 @@ type Config struct {
 // waits for as long as its node says, and is then repeated there.
 //
 // Besides the errors that it names, a method can fail with [ErrInvalid], [ErrHistoryChanged], a [*ProofError], an
-// [*RPCError], an [*HTTPError], or the error of its context, of a token file or of a certificate.
+// [*RPCError], an [*HTTPError], or the error of its context, of a token file or source, or of a certificate.
 type Client struct {
 	verifier        *Verifier
 	nodes           []*node

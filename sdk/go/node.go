@@ -11,7 +11,6 @@ import (
 	"net/http"
 	"net/http/httptrace"
 	"net/url"
-	"os"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -23,6 +22,8 @@ type Node struct {
 	URL       string // such as https://node.example.org:9944
 	Token     string
 	TokenFile string // a file with the token, which is read again for each request
+
+	TokenSource TokenSource // is asked for each request; see [TokenFunc]
 }
 
 // String returns the URL, so that printing a Node or a [Config] does not disclose the token.
@@ -36,10 +37,10 @@ func (n Node) check() (*url.URL, error) {
 		// The message omits the URL, which may contain a secret.
 		return nil, invalid("write a node's URL as http://HOST:PORT or https://HOST:PORT, with a name or a full IP address, " +
 			"a port from 1 to 65535, and without a user or password")
-	case n.Token != "" && n.TokenFile != "":
-		return nil, invalid("give either Token or TokenFile for %s", n)
+	case n.waysToAuthenticate() > 1:
+		return nil, invalid("give only one of Token, TokenFile and TokenSource for %s", n)
 	case n.Token != "":
-		if _, err := n.token(); err != nil {
+		if _, err := tokenIn(n.Token); err != nil {
 			return nil, invalid("the token for %s cannot be used: %v", n, err)
 		}
 	}
@@ -49,23 +50,6 @@ func (n Node) check() (*url.URL, error) {
 func hasAddress(u *url.URL) bool {
 	port, _ := strconv.Atoi(u.Port())
 	return u.Hostname() != "" && (u.Port() == "" || within(port, 1, 65_535))
-}
-
-func (n Node) token() (string, error) {
-	if n.Token != "" {
-		return tokenIn(n.Token)
-	} else if n.TokenFile == "" {
-		return "", nil
-	}
-	content, err := os.ReadFile(n.TokenFile)
-	if err != nil {
-		return "", err
-	}
-	token, err := tokenIn(string(content))
-	if err != nil {
-		return "", fmt.Errorf("the token file %s cannot be used: %w", n.TokenFile, err)
-	}
-	return token, nil
 }
 
 // A node is a Node that a client calls.
@@ -79,12 +63,14 @@ type node struct {
 	needsHex atomic.Bool // whether it has refused base64
 	isOnly   bool        // whether the client has no other node
 	passes   passes
+
+	tokenFile tokenFile
 }
 
 func newNode(given Node, config Config, chain Hash, answered *atomic.Bool) (*node, error) {
 	given.URL = trimmed(given.URL)
 	target, err := given.check()
-	if err == nil && (given.Token != "" || given.TokenFile != "") {
+	if err == nil && given.waysToAuthenticate() > 0 {
 		err = checkSafeForToken(target, config.TrustedNetwork)
 	}
 	if err != nil {
@@ -136,7 +122,7 @@ func (n *node) request(ctx context.Context, method string, arguments params, for
 	if err := n.screen(ctx, method, arguments); err != nil {
 		return nil, err
 	}
-	token, err := n.token()
+	token, err := n.token(ctx)
 	if err != nil {
 		return nil, err
 	}

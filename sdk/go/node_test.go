@@ -86,7 +86,7 @@ func TestBadInputIsRefusedBeforeAnythingIsSent(t *testing.T) {
 		errorOf(NewClient(Config{Genesis: testGenesis})),
 		errorOf(NewClient(Config{Genesis: testGenesis, Nodes: nodes, Trusted: Block{Height: 5}})),
 		errorOf(NewClient(Config{Genesis: testGenesis, Nodes: []Node{{URL: "node:9944"}}})),
-		errorOf(NewClient(Config{Genesis: testGenesis, Nodes: []Node{{"http://node", "token", "file"}}})),
+		errorOf(NewClient(Config{Genesis: testGenesis, Nodes: []Node{{URL: "http://node", Token: "token", TokenFile: "file"}}})),
 		errorOf(NewClient(Config{Genesis: testGenesis, Nodes: []Node{{URL: "http://node:99440"}}})),
 		errorOf(NewClient(Config{Genesis: testGenesis, Nodes: []Node{{URL: "http://:9944"}}})),
 		errorOf(c.verifier.Range(nil, "short", 1, 0)),

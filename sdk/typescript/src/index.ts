@@ -36,6 +36,7 @@ export type { Appended, LogTerms } from "./rpc/logs.js";
 export type { NamedProducer } from "./rpc/named-producer.js";
 export type { EntryContent, NewEntry, NumberedEntry } from "./rpc/new-entry.js";
 export type { NodeAddress } from "./rpc/nodes.js";
+export type { TokenOptions } from "./rpc/token.js";
 export * from "./rpc/options.js";
 export type { About } from "./rpc/proving.js";
 export type { Submission } from "./rpc/submission.js";

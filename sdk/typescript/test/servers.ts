@@ -7,7 +7,7 @@ import { Client, type ClientOptions, type RpcCode } from "@quorate/client";
 
 /** An HTTP server in the place of a node, until the test ends. */
 export async function serve(t: TestContext, listener?: RequestListener, options?: ClientOptions) {
-  const server = createServer(listener).listen(0, "127.0.0.1");
+  const server = createServer({ maxHeaderSize: 32_768 }, listener).listen(0, "127.0.0.1");
   await once(server, "listening");
   t.after(() => {
     server.close();

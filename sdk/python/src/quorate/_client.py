@@ -4,7 +4,7 @@ import codecs
 import json
 import os
 import ssl
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 from typing import Any, Self
 
@@ -49,7 +49,7 @@ class Client:
         genesis: Genesis | str | os.PathLike[str],
         nodes: str | Node | Iterable[str | Node],
         *,
-        token: str | None = None,
+        token: str | Callable[[], str] | None = None,
         token_file: str | os.PathLike[str] | None = None,
         ca_file: str | os.PathLike[str] | None = None,
         trusted_network: bool = False,
@@ -64,7 +64,8 @@ class Client:
         Args:
             genesis: the genesis, or the path of its file.
             nodes: one or more nodes, in the order of preference.
-            token: the token for the nodes that are given as URLs. A `Node` has only its own.
+            token: the token for the nodes that are given as URLs. A `Node` has only its own. A function is called
+                for each request, on any thread, and should keep a token until shortly before that expires.
             token_file: in place of `token`, a file that is read again for each request.
             ca_file: the certificates, in PEM, of the authorities to trust in place of the system's.
             trusted_network: allows tokens for `http://` URLs outside loopback, as does the environment variable

@@ -24,6 +24,7 @@ from quorate._hosts import is_ambiguous
 from quorate._process import PerProcess
 from quorate._proxy import proxy_for
 from quorate._text import token_in, trimmed
+from quorate._token import token_source
 
 MAX_RESPONSE_BYTES = 2 * MAX_RECEIPT_BYTES + 65_536  # the longest receipt, in hex
 # Parsing takes up to 200 bytes for each value, however short its text is.
@@ -43,11 +44,11 @@ _Outcome = tuple[int, bytes] | Exception
 
 @dataclass(frozen=True)
 class Node:
-    """The URL of a node, with its own token: either the text, or a file that is read again for each request."""
+    """The URL of a node, with its own token: the text, or a function or a file that gives it for each request."""
 
     url: str
     _: KW_ONLY
-    token: str | None = field(default=None, repr=False)
+    token: str | Callable[[], str] | None = field(default=None, repr=False)
     token_file: str | os.PathLike[str] | None = None
 
     def __post_init__(self) -> None:
@@ -69,7 +70,7 @@ class Node:
             _arguments.path("token_file", self.token_file)
         if self.token is not None and self.token_file is not None:
             raise ValueError("give either token or token_file, not both")
-        if self.token is not None:
+        if self.token is not None and not callable(self.token):
             object.__setattr__(self, "token", token_in(_arguments.of_type("token", self.token, str)))
 
 
@@ -98,7 +99,7 @@ class Endpoint:
 
     def __init__(self, node: Node, chain_id: str, tls: ssl.SSLContext) -> None:
         self.url = node.url
-        self._node = node
+        self._token = token_source(node.token, node.token_file)
         self._chain_id = chain_id
         self._member: str | None = None
         self._reads_base64 = True
@@ -150,18 +151,6 @@ class Endpoint:
         self._connections.get().pool.http.close()
         for waiting in self._waiting.get().copy():
             waiting.put(NoAnswerError("the client was closed", sent=True))
-
-    def _token(self) -> str | None:
-        path = self._node.token_file
-        if path is None:
-            return self._node.token
-        try:
-            with open(path, "rb") as file:
-                return token_in(file.read(8192).decode(errors="replace"))
-        except OSError as cause:
-            raise AccessError(f"cannot read the token file of {self.url}: {cause.strerror}; check its path") from None
-        except ValueError as cause:
-            raise AccessError(f"{os.fspath(path)} holds no token from quorate token create: {cause}") from None
 
     def _exchange(self, request: bytes, token: str | None, end: float, lean: bool) -> _Outcome:
         """Uses a thread, because the timeouts of httpx bound neither a name's resolution nor a trickling response."""

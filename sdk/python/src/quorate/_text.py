@@ -2,7 +2,8 @@
 
 import re
 
-_TOKEN = re.compile(r"([!-~]{1,4096})[ \t]*(?:[\r\n]|\Z)")
+_MAX_TOKEN_CHARACTERS = 16_384
+_TOKEN = re.compile(r"([!-~]+)[ \t]*(?:[\r\n]|\Z)")
 
 
 def trimmed(text: str) -> str:
@@ -13,6 +14,9 @@ def trimmed(text: str) -> str:
 def token_in(text: str) -> str:
     """The first line that is not blank. Raises `ValueError` without repeating the text."""
     if token := _TOKEN.match(trimmed(text)):
+        if len(token[1]) > _MAX_TOKEN_CHARACTERS:
+            remedy = "ask its issuer for one with fewer claims"
+            raise ValueError(f"the token has more than {_MAX_TOKEN_CHARACTERS} characters: {remedy}")
         return token[1]
     if "\0" in text:
         raise ValueError("the token is encoded in UTF-16: save it as UTF-8")

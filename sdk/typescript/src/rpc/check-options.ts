@@ -6,6 +6,7 @@ import { requireGenesis } from "../genesis.js";
 import { MAX_RECEIPT_ENTRIES, requireEntryKey } from "../receipt/range.js";
 import { requirePin } from "../receipt/verify.js";
 import { MAX_ID_BYTES } from "./new-entry.js";
+import { requireToken } from "./token.js";
 
 type Check = (name: string, value: never) => void;
 
@@ -61,7 +62,8 @@ const CHECKS: Record<string, Check> = {
     requireType(typeof signal?.throwIfAborted === "function", name, signal, "an AbortSignal"),
   // A longer timer would fire at once.
   timeoutMillis: within(1, 2_000_000_000),
-  token: requireText,
+  token: requireToken,
+  tokenFile: requireText,
   trustedNetwork: ofType("boolean"),
   verify: (name, verify: object | false) => verify === false || checkOptions(verify, name),
   waitMillis: (name, millis) => requireInteger(name, millis, 0, 60_000),

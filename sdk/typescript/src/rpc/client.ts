@@ -71,8 +71,8 @@ export class Client {
 
   constructor(nodes: NodeAddress | readonly NodeAddress[], options: ClientOptions = {}) {
     checkOptions(options);
-    const { token, timeoutMillis = 30_000, genesis, trustedNetwork } = options;
-    this.#nodes = new Nodes([nodes].flat(), token, timeoutMillis, genesis, trustedNetwork);
+    const { token, tokenFile, timeoutMillis = 30_000, genesis, trustedNetwork } = options;
+    this.#nodes = new Nodes([nodes].flat(), { token, tokenFile }, timeoutMillis, genesis, trustedNetwork);
   }
 
   /** Calls any method of docs/reference/rpc.md. Integers in the result are `bigint`s. */

@@ -1,12 +1,13 @@
-import { requireText, requireType } from "../arguments.js";
+import { requireType } from "../arguments.js";
 import { FormatError, wellFormed } from "../errors.js";
 import type { Genesis } from "../genesis.js";
 import { isAmbiguous, requireSafeForToken } from "./hosts.js";
 import { ProducerPool } from "./producers.js";
+import { tokenSource, type TokenOptions, type TokenSource } from "./token.js";
 
 export interface Endpoint {
   url: URL;
-  token?: string;
+  token?: TokenSource;
   timeoutMillis: number;
   /** The only chain whose nodes may execute a request. */
   chainId?: string;
@@ -34,7 +35,7 @@ export function blame<E extends Error & { node?: string }>(error: E, endpoint: E
 }
 
 /** A node's RPC URL, alone or with a token of that node. */
-export type NodeAddress = string | { url: string; token?: string };
+export type NodeAddress = string | ({ url: string } & TokenOptions);
 
 /**
  * The nodes of a client, and the one that it prefers. Of what a node reports, only its own member is kept here, so a
@@ -51,19 +52,20 @@ export class Nodes {
 
   constructor(
     addresses: readonly NodeAddress[],
-    token: string | undefined,
+    common: TokenOptions,
     readonly timeoutMillis: number,
     readonly genesis?: Genesis,
     trustedNetwork = false,
   ) {
     wellFormed(addresses.length > 0, "a client needs at least one node");
     // The operator of one node could use the token at the other.
-    wellFormed(!token || addresses.length === 1, "a token is for one node: pass each node as { url, token }");
+    const hasCommon = common.token || common.tokenFile !== undefined;
+    wellFormed(!hasCommon || addresses.length === 1, "a token is for one node: pass each node as { url, token }");
     const contact = { hasAnswered: false };
     this.#endpoints = addresses.map((address) => {
-      const node = typeof address === "string" ? { url: address } : address;
+      const node: Exclude<NodeAddress, string> = typeof address === "string" ? { url: address } : address;
       requireType(typeof node?.url === "string", "a node", node, "its URL as a string, or { url, token }");
-      const secret = tokenIn(node.token ?? token ?? "");
+      const secret = tokenSource((node.token ?? node.tokenFile) === undefined ? common : node);
       const url = parseUrl(node.url.trim());
       if (secret) requireSafeForToken(url, trustedNetwork);
       const dialect = { isHexOnly: false };
@@ -84,19 +86,6 @@ export class Nodes {
   avoid(node: Endpoint): void {
     if (this.#endpoints[this.#preferred] === node) this.#preferred = (this.#preferred + 1) % this.#endpoints.length;
   }
-}
-
-/** The first line that is not blank. `trim` also removes a byte order mark. */
-function tokenIn(text: string): string {
-  requireText("the token", text);
-  const token = /^([!-~]*)[ \t]*(?:[\r\n]|$)/.exec(text.trim())?.[1];
-  wellFormed(
-    token !== undefined,
-    text.includes("\0")
-      ? "the token's file is encoded in UTF-16: save it as UTF-8"
-      : "a token is one word of printable ASCII: pass the content of its file",
-  );
-  return token;
 }
 
 /** No error repeats the URL, which may contain a password. */

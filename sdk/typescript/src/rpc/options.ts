@@ -4,17 +4,16 @@ import type { Genesis } from "../genesis.js";
 import type { Pin } from "../receipt/verify.js";
 import type { BehindPositionError } from "./errors.js";
 import type { EntryContent } from "./new-entry.js";
+import type { TokenOptions } from "./token.js";
 
-/** How to call the nodes. */
-export interface ClientOptions {
+/** How to call the nodes. A token is that of the only node: with several, pass each as `{ url, token }`. */
+export interface ClientOptions extends TokenOptions {
   /**
    * The chain of the nodes. Every call names it, and a node of another chain refuses with `CHAIN_MISMATCH` before it does
    * anything. Appends, reads and searches of logs are proven against it, unless a call has `verify: false`.
    * Without it, writes name the chain of the client's latest verified read, if there was one.
    */
   genesis?: Genesis;
-  /** The RPC token of the only node. With several nodes, pass each as `{ url, token }`. */
-  token?: string;
   /**
    * Allows tokens for `http://` URLs outside loopback, where they are sent unencrypted. In Node.js, so does the
    * environment variable `QUORATE_CLIENT_TRUSTED_NETWORK=true`.

@@ -7,6 +7,7 @@ import { openWebSocket } from "./connection.js";
 import { Diagnosis } from "./diagnosis.js";
 import { TransportError } from "./errors.js";
 import type { Endpoint } from "./nodes.js";
+import { currentToken } from "./token.js";
 import { newRequestId, readAnswer, urlOf, writeRequest } from "./transport.js";
 
 export type Message =
@@ -48,7 +49,8 @@ const incoming: Shape<Message | undefined> = (json, path) => {
  */
 export async function* stream(endpoint: Endpoint, options: StreamOptions): AsyncGenerator<Message, void> {
   const { params, isNew, checkChain, bufferSize, signal } = options;
-  const { token, timeoutMillis, contact } = endpoint;
+  const { timeoutMillis, contact } = endpoint;
+  const token = await currentToken(endpoint.token ?? "", timeoutMillis, signal);
   const requestId = newRequestId();
   const request = writeRequest(requestId, "subscribe", params);
   const protocols = token ? ["quorate", `bearer.${base64Encode(bytesOf(token), "url")}`] : [];

@@ -6,6 +6,7 @@ import { send, type Reply } from "./connection.js";
 import { Diagnosis } from "./diagnosis.js";
 import { RequestError, RpcError, TransportError } from "./errors.js";
 import type { Endpoint } from "./nodes.js";
+import { currentToken } from "./token.js";
 
 /** The URL of a request or a WebSocket. See rpc.md, Naming the chain and Lean answers. */
 export function urlOf({ url, chainId, lean }: Endpoint): URL {
@@ -54,8 +55,9 @@ export function readAnswer<T>(endpoint: Endpoint, content: Content, requestId: s
 }
 
 export async function post(endpoint: Endpoint, body: string, signal?: AbortSignal): Promise<Uint8Array> {
+  const { timeoutMillis } = endpoint;
+  const token = await currentToken(endpoint.token ?? "", timeoutMillis, signal);
   signal?.throwIfAborted();
-  const { token, timeoutMillis } = endpoint;
   // rpc.md, Timeouts.
   const url = urlOf(endpoint);
   url.search += `${url.search && "&"}timeoutMillis=${Math.ceil(timeoutMillis)}`;

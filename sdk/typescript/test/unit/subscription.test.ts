@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { test, type TestContext } from "node:test";
-import { WebSocketServer, type WebSocket } from "ws";
+import { WebSocketServer, type VerifyClientCallbackSync, type WebSocket } from "ws";
 import {
   Client,
   HistoryChangedError,
@@ -141,6 +141,24 @@ test("a subscription offers the token, and a signal closes it", async (t) => {
   const [socket, request] = await once(sockets, "connection");
   assert.match(request.headers["sec-websocket-protocol"], /^quorate, ?bearer\.Pz8_Pw$/);
   await Promise.all([assert.rejects(next, /enough/), once(socket, "close")]);
+});
+
+test("a subscription goes on with the next token when the node closes it, also if that token comes late", async (t) => {
+  const renewed = "x".repeat(16_384);
+  const tokens = ["expiring", "expiring", renewed];
+  const { server, client } = await serve(t, undefined, { token: () => tokens.shift()! });
+  const offered: string[] = [];
+  const verifyClient: VerifyClientCallbackSync = ({ req }) => {
+    offered.push(Buffer.from(req.headers["sec-websocket-protocol"]!.split(".")[1]!, "base64url").toString());
+    return offered.length !== 2;
+  };
+  new WebSocketServer({ server, verifyClient }).on("connection", (socket) => {
+    if (offered.length > 1) return replay(socket, 1);
+    sendEvent(socket, 1, 0);
+    socket.close(1008, "the token has expired");
+  });
+  assert.deepEqual(await take(3, client.subscribe(BLOCKS, { fromHeight: 1n })), ["1.0", "1.1", "1.2"]);
+  assert.deepEqual(offered, ["expiring", "expiring", renewed]);
 });
 
 test("a subscription moves to the next node within a block, and no event is lost or repeated", async (t) => {

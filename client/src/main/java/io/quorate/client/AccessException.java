@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.api.http.ProxyException;
+import io.quorate.api.settings.UnusableTokenException;
 import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.util.Optional;
@@ -20,7 +21,7 @@ public final class AccessException extends IOException {
         CERTIFICATE,
         /** One side speaks TLS and the other does not, or they have no version in common. */
         TLS,
-        /** The token is missing, invalid, expired or revoked (HTTP 401). */
+        /** The token is missing, invalid, expired or revoked (HTTP 401), or the client has none that it could send. */
         AUTHENTICATION,
         /** The node does not allow the URL's host name (HTTP 403). */
         FORBIDDEN,
@@ -50,6 +51,12 @@ public final class AccessException extends IOException {
     public static boolean isPermanent(IOException failure) {
         return Stream.concat(Stream.of(failure), Stream.of(failure.getSuppressed()))
                 .allMatch(each -> each instanceof AccessException access && access.isPermanent());
+    }
+
+    static AccessException ofToken(UnusableTokenException failure) {
+        AccessException access = new AccessException(Reason.AUTHENTICATION, String.valueOf(failure.getMessage()));
+        access.initCause(failure);
+        return access;
     }
 
     static AccessException ofProxy(ProxyException refusal) {

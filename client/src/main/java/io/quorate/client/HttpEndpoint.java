@@ -5,6 +5,8 @@ import io.quorate.api.http.HttpRoute;
 import io.quorate.api.http.HttpSocket;
 import io.quorate.api.http.ProxyException;
 import io.quorate.api.net.HostResolver;
+import io.quorate.api.settings.TokenText;
+import io.quorate.api.settings.UnusableTokenException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -111,7 +113,7 @@ final class HttpEndpoint {
             requireTime(exchange, deadline);
             HttpSocket socket = connection(exchange);
             // Asked for after connecting: a node that has just restarted has written its new token by then.
-            Optional<String> token = node.token().get();
+            Optional<String> token = token();
             ClassicHttpRequest request = route.post(json);
             token.ifPresent(bearer -> request.setHeader("Authorization", "Bearer " + bearer));
             // rpc.md, Timeouts.
@@ -141,6 +143,14 @@ final class HttpEndpoint {
         } finally {
             exchanges.remove(exchange);
             exchange.cancel(false);
+        }
+    }
+
+    private Optional<String> token() throws AccessException {
+        try {
+            return node.token().get().map(TokenText::requireSendable);
+        } catch (UnusableTokenException e) {
+            throw AccessException.ofToken(e);
         }
     }
 

@@ -4,6 +4,7 @@ import io.quorate.api.http.HostText;
 import io.quorate.api.http.TrustedNetwork;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.MethodKind;
+import io.quorate.api.settings.TokenText;
 import io.quorate.api.text.SavedText;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
@@ -50,7 +51,7 @@ public final class RpcConnection implements AutoCloseable {
      * A node to call.
      *
      * @param url such as {@code http://127.0.0.1:9944}; it must not contain a user name or password
-     * @param token supplies the token for {@code Authorization: Bearer}, for each request, so that it can be replaced
+     * @param token supplies the token for {@code Authorization: Bearer}, for each request, so that it can be replaced; see {@link TokenText#suppliedBy}
      * @param authorities whom to trust for an https URL; empty for the platform's authorities
      * @param trustedNetwork whether the token may be sent unencrypted, to an http URL outside loopback. The environment
      *     variable {@code QUORATE_CLIENT_TRUSTED_NETWORK=true} allows that too
@@ -58,33 +59,29 @@ public final class RpcConnection implements AutoCloseable {
     public record Node(
             URI url, Supplier<Optional<String>> token, Optional<Authorities> authorities, boolean trustedNetwork) {
         /**
-         * @throws IllegalArgumentException if it is not an HTTP URL or has a password, or the token has a line break
+         * @throws IllegalArgumentException if it is not an HTTP URL or has a password
          */
         public Node {
             url = uri(url.toString());
-            if (token.get()
-                    .filter(text -> text.contains("\n") || text.contains("\r"))
-                    .isPresent()) {
-                throw new IllegalArgumentException("the token must not contain a line break");
-            }
         }
 
         /**
-         * @throws IllegalArgumentException if it is not an HTTP URL or has a password, or the token has a line break
+         * @throws IllegalArgumentException if it is not an HTTP URL or has a password
          */
         public Node(URI url, Supplier<Optional<String>> token, Optional<Authorities> authorities) {
             this(url, token, authorities, false);
         }
 
         /**
-         * @throws IllegalArgumentException if it is not an HTTP URL or has a password, or the token has a line break
+         * @throws IllegalArgumentException if it is not an HTTP URL or has a password, or the token has a line break or is too long
          */
         public Node(URI url, Optional<String> token) {
+            token.ifPresent(TokenText::requireSendable);
             this(url, () -> token, Optional.empty());
         }
 
         /**
-         * @throws IllegalArgumentException if it is not an HTTP URL or has a password, or the token has a line break
+         * @throws IllegalArgumentException if it is not an HTTP URL or has a password, or the token has a line break or is too long
          */
         public Node(String url, Optional<String> token) {
             this(uri(url), token);
@@ -111,6 +108,7 @@ public final class RpcConnection implements AutoCloseable {
                 }
                 return Optional.empty();
             };
+            var _ = none.get();
             return new Node(url, none, authorities);
         }
 

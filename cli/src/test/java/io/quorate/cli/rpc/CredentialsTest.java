@@ -39,6 +39,14 @@ class CredentialsTest {
     }
 
     @Test
+    void aJwtInPlaceOfAPathIsInNoError() {
+        Path jwt = Path.of("eyJhbGciOiJFUzI1NiJ9." + "e30".repeat(2_000) + ".c2ln");
+
+        assertThatThrownBy(() -> Credentials.of(Optional.of(jwt), Optional.empty(), Map.of()))
+                .hasMessage("--rpc-token-file takes the path of a file, not the token itself");
+    }
+
+    @Test
     void anotherMachineGetsOnlyATokenThatTheUserGave() {
         assertThat(Credentials.DEFAULT.at(URL + ":9944").token().get()).isEmpty();
         assertThat(Credentials.of(Optional.empty(), Optional.empty(), ENVIRONMENT)

@@ -56,6 +56,12 @@ record EntryReader(LogLookup logs, AboutLog about) {
 
     /** @param maxBytes the page ends with the entry that brings the encoded entries to this length */
     List<ReadEntry> read(StateSnapshot state, LogEntries entries, int maxBytes) throws RpcException {
+        List<ReadEntry> page = page(state, entries, maxBytes);
+        logs.traffic().read(about.log(), page.size());
+        return page;
+    }
+
+    private List<ReadEntry> page(StateSnapshot state, LogEntries entries, int maxBytes) throws RpcException {
         // A follower may start before the log is created.
         if (!about.disclose() || entries.head().getNewest() == 0) {
             return ReadEntry.undisclosed(about.read(entries, state, maxBytes));

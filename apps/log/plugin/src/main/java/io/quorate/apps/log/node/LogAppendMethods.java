@@ -225,7 +225,7 @@ record LogAppendMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
             throws RpcException {
         return appending.send(logs.of(appending.caller()), entries, way).thenApply(answer -> switch (answer) {
             case RpcAnswer.Result<List<Appended>> done -> {
-                done.value().forEach(outcome -> metrics.count(outcome.outcome()));
+                metrics.count(done.value(), logs.traffic());
                 yield new RpcAnswer.Result<>(result.apply(done.value()), done.onUnsent(), done.errorData());
             }
             case RpcAnswer.Failure<List<Appended>> failed ->

@@ -30,13 +30,13 @@ import io.quorate.protocol.types.ModuleSpec;
 import java.util.Optional;
 
 /** Finds the log that a call names, or says why it cannot be used. Thread-safe. */
-record LogLookup(NodeService node, CallerNames names, Keyring keys) {
+record LogLookup(NodeService node, CallerNames names, Keyring keys, LogTraffic traffic) {
     static final String NAME =
             "the log: MEMBER/NAME, NAME for this node's member, or @NAME for a shared log. The NAME of a private log begins with +";
 
     /** The lookup that completes names for one caller. */
     LogLookup of(Caller caller) {
-        return new LogLookup(node, names.of(caller), keys);
+        return new LogLookup(node, names.of(caller), keys, traffic);
     }
 
     String fullName(String log) throws RpcException {

@@ -21,13 +21,15 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Adds logs to a node. */
 public final class LogNodePlugin implements NodePlugin {
     private final LogMetrics metrics = new LogMetrics();
+    private final LogTraffic traffic = new LogTraffic();
 
     @Override
     public void addRpc(RpcRegistry rpc) {
         LogLookup logs = new LogLookup(
                 rpc.node(),
                 new CallerNames(rpc.node(), rpc.keys().operator().publicKey()),
-                new Keyring(rpc.node().readerKey()));
+                new Keyring(rpc.node().readerKey()),
+                traffic);
         rpc.addMethods(
                 new LogAppendMethods(rpc, logs, metrics),
                 new LogWriteMethods(rpc, logs),
@@ -42,15 +44,19 @@ public final class LogNodePlugin implements NodePlugin {
     @Override
     public void start(Node node, NodeConfig config) {
         LogLookup logs = new LogLookup(
-                node, new CallerNames(node, node.keys().operator().publicKey()), new Keyring(node.readerKey()));
+                node,
+                new CallerNames(node, node.keys().operator().publicKey()),
+                new Keyring(node.readerKey()),
+                traffic);
         metrics.showIn(node.metrics());
+        LogSeries series = new LogSeries(node.metrics().registry(), traffic);
         DivergenceFindings divergences = new DivergenceFindings();
         node.reportWarnings(DivergenceFindings.LABEL, divergences::current);
         KeyPublisher publisher = new KeyPublisher(
                 logs, node.keys().operator().signer(), config.identity().validator());
         node.reportWarnings(KeyPublisher.LABEL, publisher::findings);
         node.followState("log-monitor", () -> {
-            metrics.update(logs, node.metrics());
+            metrics.update(logs, series);
             divergences.update(logs);
             publisher.update();
         });

@@ -16,7 +16,6 @@ import io.quorate.apps.log.client.ReadEntry;
 import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.store.SideKeys;
-import io.quorate.chain.store.TableKeys;
 import io.quorate.chain.store.TableReader;
 import io.quorate.modules.log.BatchCalls;
 import io.quorate.modules.log.LogAccess;
@@ -38,7 +37,6 @@ import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.methods.ReadOptions;
 import io.quorate.node.rpc.methods.StateReads;
-import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ModuleSpec;
@@ -55,9 +53,6 @@ import java.util.stream.Collectors;
 record LogReadMethods(StateReads reads, LogLookup logs) {
     /** A page ends with the entry that brings it to this length. Its JSON may be eight times as long. */
     private static final int PAGE_BYTES = 128 << 10;
-
-    /** More than a row of the table of logs takes with its key. */
-    private static final int MAX_ROW_BYTES = 512;
 
     @RpcFunction(
             value = "log.read",
@@ -229,11 +224,7 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
     private static NavigableSet<String> namesAfter(String cursor, int count, StateSnapshot state, Settings settings) {
         NavigableSet<String> names = new TreeSet<>();
         settings.getSharedList().forEach(shared -> names.add(shared.getName()));
-        byte[] from = TableKeys.of(LogTables.LOGS, cursor).successor();
-        byte[] to = TableKeys.of(LogTables.LOGS, "~").toBytes(); // above every character of a name
-        for (StateEntry row : state.entries(from, to, count * MAX_ROW_BYTES)) {
-            names.add(TableKeys.path(row.key()).orElseThrow().substring((LogTables.LOGS + "/").length()));
-        }
+        names.addAll(LogRows.names(state, "", cursor, count));
         return names.tailSet(cursor, false);
     }
 

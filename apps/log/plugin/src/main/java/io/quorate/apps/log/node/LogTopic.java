@@ -84,6 +84,7 @@ record LogTopic(
                 List<HashedEntry> stored = blocks.read(
                         state -> new LogEntries(new TableReader(state), log).page(index, PAGE_ENTRIES, PAGE_BYTES));
                 page = discloses && !stored.isEmpty() ? disclose(blocks, stored) : ReadEntry.undisclosed(stored);
+                logs.traffic().read(log, page.size());
             }
             if (page.isEmpty()) {
                 LogLookup.requireKept(LogTables.head(new TableReader(blocks.state()), log), index);

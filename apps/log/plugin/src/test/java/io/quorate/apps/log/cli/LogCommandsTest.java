@@ -136,7 +136,14 @@ class LogCommandsTest {
             assertThat(run(3, append + "y --if-index 1")).containsPattern("next index of .* is 2");
         }
 
+        run(0, "log read @shared");
+
         for (String series : List.of(
+                "log_appended_entries_total{log=\"@shared\"} 1.0",
+                "log_read_entries_total{log=\"@shared\"} 1.0",
+                // The node has signed nothing for this log, and shows it because its member owns it.
+                "log_appended_entries_total{log=\"alice/local\"} 0.0",
+                "log_oldest_index{log=\"alice/local\"} 1.0",
                 "log_newest_index{log=\"@shared\"} 1.0",
                 "log_appends_total{outcome=\"unmet\"} 1.0",
                 "headroom_level{resource=\"log_bytes\"}")) {

@@ -88,7 +88,8 @@ class AttestationMethodsTest extends TokenFixture {
                 rpc.node,
                 new CallerNames(
                         rpc.node, DevelopmentKeys.ALICE.operator().signer().publicKey()),
-                new Keyring(Optional.empty())));
+                new Keyring(Optional.empty()),
+                new LogTraffic()));
         return findings.current().stream().map(Finding::text).toList();
     }
 

@@ -1,6 +1,8 @@
 package io.quorate.apps.log.node;
 
+import io.quorate.modules.proto.LogProto.Log;
 import io.quorate.node.metrics.NodeMetrics;
+import java.util.Set;
 
 /** Registers the metrics of logs without a node. */
 public final class LogMetricsFixture {
@@ -10,8 +12,7 @@ public final class LogMetricsFixture {
     private LogMetricsFixture() {}
 
     public static void addTo(NodeMetrics metrics) {
-        LogMetrics logs = new LogMetrics();
-        logs.showIn(metrics);
-        logs.showNewest(metrics, "@shared", 1);
+        new LogMetrics().showIn(metrics);
+        new LogSeries(metrics.registry(), new LogTraffic()).show(Set.of("@shared"), _ -> Log.getDefaultInstance());
     }
 }

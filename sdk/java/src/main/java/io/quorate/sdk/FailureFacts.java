@@ -23,6 +23,11 @@ record FailureFacts(
         return new FailureFacts(reason, false, message, List.of(), Optional.empty(), Optional.empty());
     }
 
+    /** A failure at no node, which may pass. */
+    static FailureFacts passing(Reason reason, String message) {
+        return new FailureFacts(reason, true, message, List.of(), Optional.empty(), Optional.empty());
+    }
+
     /** A refusal by a rule of the chain, which a node has proven. Only a full window opens by itself. */
     static FailureFacts ofRule(String code, String message, URI node) {
         boolean mayPass = code.equals("WINDOW_FULL");

@@ -23,9 +23,10 @@ import java.util.function.Supplier;
 /**
  * A sequence of entries with the indexes 1, 2, 3 and so on, which all members see alike. Thread-safe.
  *
- * <p><b>Appends</b> return at once, unless the client's {@linkplain QuorateBuilder#bufferBytes buffer} is full. The client sends them in
+ * <p><b>Appends</b> return at once, unless the client's {@linkplain QuorateBuilder#bufferBytes buffer} is full, for which there is a
+ * {@linkplain QuorateBuilder#maxBlock time limit}. The client sends them in
  * batches, in the order of the calls, and each gets into the log once, whatever nodes fail meanwhile. A future completes when its entry is
- * proven to be in the log, or fails with an {@link AppendException}. Cancelling it does not withdraw the entry. The callbacks of one log run
+ * proven to be in the log, or fails with an {@link AppendException}. Cancelling it, or giving it a timeout, does not withdraw the entry. The callbacks of one log run
  * in the order of the entries, on a thread of the client. If one of them waits, for example for another append, the later ones go on without it.
  *
  * <p>A <b>private log</b>, {@code MEMBER/+NAME}, is used like any other. Your member's node encrypts and decrypts, and the client proves the plain text.
@@ -154,8 +155,7 @@ public final class Log {
         if (limit < 1) {
             throw new IllegalArgumentException("the limit is at least 1, not " + limit);
         }
-        return follow(LogPosition.before(requireIndex(from)))
-                .poll(Duration.ZERO, Math.min(limit, AboutLog.MAX_ENTRIES));
+        return followFrom(from).next(Duration.ZERO, Math.min(limit, AboutLog.MAX_ENTRIES));
     }
 
     /**
@@ -214,5 +214,22 @@ public final class Log {
     /** A consumer that begins after a position: that of an {@linkplain ProvenEntry#position entry}, or {@link LogPosition#before} an index. */
     public LogConsumer follow(LogPosition after) {
         return new LogConsumer(chain, name, Objects.requireNonNull(after, "after"), false);
+    }
+
+    /**
+     * A consumer that begins with the entry at an index, and waits for it if the log is shorter. If it was deleted, the first poll throws a {@link
+     * GapException}. An index says nothing about the history before it, so resume from a {@linkplain #follow(LogPosition) position}.
+     */
+    public LogConsumer followFrom(long index) {
+        return follow(LogPosition.before(requireIndex(index)));
+    }
+
+    /**
+     * A consumer that begins after the log's newest entry. Unlike the other consumers, it asks a node at once. It thus gets every entry that is
+     * appended after this call, and its {@linkplain LogConsumer#position position} can be stored before the first poll. The end is proven, but
+     * a node that lags may show an earlier one, so the consumer may also get some entries that other clients have appended just before.
+     */
+    public LogConsumer followFromEnd() {
+        return follow(chain.retries().read(() -> chain.logs().end(name)));
     }
 }

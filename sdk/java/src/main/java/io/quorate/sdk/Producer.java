@@ -11,6 +11,7 @@ import io.quorate.sdk.MissingEntries.Loss;
 import io.quorate.sdk.ProducerBacklog.Queued;
 import io.quorate.sdk.ProducerBacklog.Taken;
 import io.quorate.sdk.QuorateException.Reason;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -42,11 +44,15 @@ final class Producer {
     /** For so many logs it remembers a temporary producer. Any other gets a new one. */
     private static final int MAX_TEMPORARIES = 16_384;
 
+    /** For how long a close whose time is over still lets futures fail and threads end. Only the program's own code needs more than a moment. */
+    private static final Duration GRACE = Duration.ofSeconds(1);
+
     private static final Logger LOG = LoggerFactory.getLogger(Quorate.class);
 
     private final Signing signing;
     private final Semaphore room;
     private final int maxPending;
+    private final Duration maxBlock;
     private final ProducerThreads threads = new ProducerThreads();
     private final Callbacks callbacks = new Callbacks(threads);
 
@@ -62,10 +68,25 @@ final class Producer {
     private int senders;
     private boolean closed;
 
-    Producer(Signing signing, int bufferBytes) {
+    /** Whether a close has failed all pending appends. Whatever a sender learns afterwards is dropped. */
+    private boolean abandoned;
+
+    private long added;
+    private long proven;
+    private long failed;
+
+    /** How many appends have which state, and how much of the buffer is free. */
+    record AppendCounts(long pending, long proven, long failed, int freeBytes) {}
+
+    Producer(Signing signing, int bufferBytes, Duration maxBlock) {
         this.signing = signing;
+        this.maxBlock = maxBlock;
         this.room = new Semaphore(bufferBytes, true);
         this.maxPending = bufferBytes / PendingAppend.OVERHEAD_BYTES;
+    }
+
+    synchronized AppendCounts counts() {
+        return new AppendCounts(added - proven - failed, proven, failed, room.availablePermits());
     }
 
     /** The producer for the entries of a log that have no id. */
@@ -115,7 +136,15 @@ final class Producer {
 
     private void reserve(int bytes) {
         try {
-            room.acquire(bytes);
+            if (!room.tryAcquire(bytes, TimeUnit.NANOSECONDS.convert(maxBlock), TimeUnit.NANOSECONDS)) {
+                throw new QuorateException(
+                        FailureFacts.passing(
+                                Reason.TIMED_OUT,
+                                "this entry was not sent, because the buffer had no room for it within "
+                                        + maxBlock.toMillis() + " ms: append it again, before any later one"),
+                        false,
+                        null);
+            }
         } catch (InterruptedException e) {
             throw Retries.interrupted(e, false);
         }
@@ -146,6 +175,7 @@ final class Producer {
                     earlier);
         }
         lane.backlog.add(append.with(numbered.get()), Thread.currentThread(), lane.missing.repeat(id));
+        added++;
         if (!lane.isSending) {
             lane.isSending = true;
             ready.add(lane);
@@ -171,6 +201,7 @@ final class Producer {
     }
 
     private synchronized void endTurn(Lane lane) {
+        lane.sender = Optional.empty();
         lane.isSending = lane.backlog.hasWaiting();
         if (lane.isSending) {
             ready.add(lane);
@@ -190,19 +221,46 @@ final class Producer {
         }
     }
 
-    synchronized void flush() {
+    void flush() {
+        flush(TimeLimit.none());
+    }
+
+    /** If the time runs out, it reports no loss, so each stays due. */
+    synchronized void flush(TimeLimit limit) {
         requireNoCallback("flush");
         List<Lane> pending = List.copyOf(lanes.values());
+        if (!awaitSettled(pending, limit)) {
+            throw new QuorateException(
+                    FailureFacts.passing(
+                            Reason.TIMED_OUT,
+                            "after " + limit + ", appends or their callbacks are still pending:"
+                                    + " do not append them again, but flush again"),
+                    true,
+                    null);
+        }
+        throwLosses(pending);
+    }
+
+    /** Returns whether the appends that these logs have now are settled in time. */
+    private synchronized boolean awaitSettled(List<Lane> pending, TimeLimit limit) {
         long[] counts = pending.stream().mapToLong(lane -> lane.backlog.added()).toArray();
         try {
             // A repetition can unsettle a log while another is waited for.
             while (!IntStream.range(0, counts.length)
                     .allMatch(at -> pending.get(at).backlog.hasSettled(counts[at]))) {
-                wait();
+                long left = limit.nanosLeft();
+                if (left == 0) {
+                    return false;
+                }
+                TimeUnit.NANOSECONDS.timedWait(this, left);
             }
+            return true;
         } catch (InterruptedException e) {
             throw Retries.interrupted(e, true);
         }
+    }
+
+    private synchronized void throwLosses(List<Lane> pending) {
         List<AppendException> firstOfEach = new ArrayList<>();
         boolean mayHaveTakenEffect = false;
         for (Lane lane : pending) {
@@ -223,21 +281,35 @@ final class Producer {
         }
     }
 
-    /** @param disconnect ends the calls that an interrupt has left under way */
-    void close(Runnable disconnect) {
+    /** @param disconnect ends the calls that an interrupt or the limit has left under way */
+    void close(TimeLimit limit, Runnable disconnect) {
         requireNoCallback("close the client");
-        synchronized (this) {
-            closed = true;
-        }
         try {
-            flush();
+            drain(limit);
         } finally {
             disconnect.run();
-            threads.stop();
+            threads.stop(isAbandoned() || limit.nanosLeft() < GRACE.toNanos() ? TimeLimit.of(GRACE) : limit);
         }
     }
 
-    /** One log. At most one sender works on it, and only that one uses its appender, conditions and doubts. */
+    private synchronized boolean isAbandoned() {
+        return abandoned;
+    }
+
+    private synchronized void drain(TimeLimit limit) {
+        closed = true;
+        List<Lane> pending = List.copyOf(lanes.values());
+        // A second close, such as that of a try statement, must not wait for what the first has given up.
+        if (!abandoned && !awaitSettled(pending, limit)) {
+            FailureFacts cause = FailureFacts.of(
+                    Reason.CLOSED, "the client was closed, and the append had no outcome within " + limit);
+            pending.forEach(lane -> lane.abandon(cause));
+            abandoned = true;
+        }
+        throwLosses(pending);
+    }
+
+    /** One log. At most one sender works on it, and only that one uses its appender and conditions. */
     private final class Lane {
         private final String log;
         private final ProducerBacklog backlog = new ProducerBacklog();
@@ -249,7 +321,9 @@ final class Producer {
         private Optional<Signing.Appender> appender = Optional.empty();
         private AppendConditions conditions = AppendConditions.NONE;
 
-        /** How many of the first appends an earlier call may have sent without learning their outcome. */
+        private Optional<Thread> sender = Optional.empty();
+
+        /** How many of the first appends the current call or an earlier one may have sent without learning their outcome. */
         private int inDoubt;
 
         Lane(String log) {
@@ -258,8 +332,15 @@ final class Producer {
 
         void sendBatch() {
             List<PendingAppend<?>> batch;
+            int earlierDoubts;
             synchronized (Producer.this) {
+                if (abandoned) {
+                    return;
+                }
+                sender = Optional.of(Thread.currentThread());
                 batch = backlog.nextBatch();
+                earlierDoubts = inDoubt;
+                inDoubt = Math.max(inDoubt, batch.size());
             }
             PendingAppend<?> first = batch.getFirst();
             try {
@@ -271,14 +352,21 @@ final class Producer {
                         batch.stream().map(PendingAppend::entry).toList();
                 List<LogAnswers.Appended> outcomes = appender.orElseThrow().appendFirst(entries, first.ifIndex());
                 LogProducer.confirm(entries, outcomes);
-                inDoubt = Math.max(inDoubt, batch.size()) - outcomes.size();
                 complete(outcomes);
             } catch (QuorateException e) {
-                failAll(e, e.mayHaveTakenEffect() ? Math.max(inDoubt, batch.size()) : inDoubt);
+                failAll(e, e.mayHaveTakenEffect() ? Math.max(earlierDoubts, batch.size()) : earlierDoubts);
             } catch (RuntimeException | Error e) {
                 // Such as from the caller's signer. No future may stay incomplete, or a flush would never end.
                 failAll(new QuorateException(FailureFacts.of(Reason.REJECTED, e.toString()), true, e), batch.size());
             }
+        }
+
+        /** The interrupt ends a pause between retries. */
+        void abandon(FailureFacts cause) {
+            if (backlog.hasWaiting()) {
+                failAll(new QuorateException(cause, false, null), inDoubt);
+            }
+            sender.ifPresent(Thread::interrupt);
         }
 
         private void complete(List<LogAnswers.Appended> outcomes) {
@@ -286,13 +374,18 @@ final class Producer {
                 LOG.info("an append has created the log {}", log);
             }
             synchronized (Producer.this) {
+                if (abandoned) {
+                    return;
+                }
+                inDoubt -= outcomes.size();
                 Taken done = backlog.take(outcomes.size());
                 List<Runnable> completions = new ArrayList<>();
                 for (int at = 0; at < outcomes.size(); at++) {
                     Queued queued = done.appends().get(at);
                     LogAnswers.Appended outcome = outcomes.get(at);
-                    completions.add(PendingAppend.conflictIn(outcome)
-                            .map(conflict -> lose(queued, conflict, false, null))
+                    Optional<FailureFacts> conflict = PendingAppend.conflictIn(outcome);
+                    proven += conflict.isEmpty() ? 1 : 0;
+                    completions.add(conflict.map(failure -> lose(queued, failure, false, null))
                             .orElse(() -> queued.append().complete(outcome)));
                 }
                 deliver(done, completions);
@@ -303,6 +396,10 @@ final class Producer {
         private void failAll(QuorateException cause, int mayHaveBeenSent) {
             List<Runnable> completions = new ArrayList<>();
             synchronized (Producer.this) {
+                if (abandoned) {
+                    return;
+                }
+                inDoubt = 0;
                 Taken lost = backlog.take(Integer.MAX_VALUE);
                 for (Queued queued : lost.appends()) {
                     boolean mayHaveTakenEffect = completions.size() < mayHaveBeenSent || queued.wasInDoubt();
@@ -310,7 +407,6 @@ final class Producer {
                 }
                 deliver(lost, completions);
             }
-            inDoubt = 0;
             LOG.warn("{} appends to {} have failed: {}", completions.size(), log, cause.getMessage());
         }
 
@@ -328,6 +424,7 @@ final class Producer {
                     mayHaveTakenEffect,
                     cause);
             missing.add(loss);
+            failed++;
             return () -> append.future().completeExceptionally(loss.exception());
         }
 

@@ -35,13 +35,13 @@ final class ProducerThreads implements Executor {
         return threads.contains(Thread.currentThread());
     }
 
-    /** Waits until all have ended, unless this thread is interrupted. The pool stays open for the futures that are incomplete then. */
-    void stop() {
+    /** Waits until all have ended, unless the time is over or this thread is interrupted. The pool stays open for the futures that are incomplete then. */
+    void stop(TimeLimit limit) {
         pool.setKeepAliveTime(0, TimeUnit.SECONDS);
         try {
-            while (threads.stream().anyMatch(Thread::isAlive)) {
+            while (limit.nanosLeft() > 0 && threads.stream().anyMatch(Thread::isAlive)) {
                 for (Thread thread : threads) {
-                    thread.join();
+                    TimeUnit.NANOSECONDS.timedJoin(thread, limit.nanosLeft());
                 }
             }
         } catch (InterruptedException e) {

@@ -4,6 +4,7 @@ import io.quorate.apps.log.client.AppendConditions;
 import io.quorate.client.QuorateClient;
 import io.quorate.modules.log.LogNames;
 import io.quorate.protocol.types.Genesis;
+import java.time.Duration;
 import java.util.Objects;
 
 /**
@@ -25,10 +26,10 @@ public final class Quorate implements AutoCloseable {
     private final Signing signing;
     private final Producer producer;
 
-    Quorate(ChainAccess chain, Signing signing, int bufferBytes) {
+    Quorate(ChainAccess chain, Signing signing, Producer producer) {
         this.chain = chain;
         this.signing = signing;
-        this.producer = new Producer(signing, bufferBytes);
+        this.producer = producer;
     }
 
     /** Begins the settings of a new client. */
@@ -71,11 +72,36 @@ public final class Quorate implements AutoCloseable {
     }
 
     /**
-     * Refuses further appends, {@linkplain #flush flushes}, and then closes the client's sockets and ends its threads. The calls of other
+     * Like {@link #flush()}, but waits no longer than this. It withdraws nothing: after the limit, the client goes on with the pending appends,
+     * their futures get their outcomes, and a later flush or close throws any failure.
+     *
+     * @throws QuorateException with the reason {@link QuorateException.Reason#TIMED_OUT} if the limit has passed
+     */
+    public void flush(Duration limit) {
+        producer.flush(TimeLimit.of(limit));
+    }
+
+    /**
+     * Refuses further appends, {@linkplain #flush() flushes}, and then closes the client's sockets and ends its threads. The calls of other
      * threads fail with the reason {@link QuorateException.Reason#CLOSED}.
      */
     @Override
     public void close() {
-        producer.close(chain.client()::close);
+        producer.close(TimeLimit.none(), chain.client()::close);
+    }
+
+    /**
+     * Like {@link #close()}, but gives up the appends that have no outcome after this time, which may be zero. Their futures fail with an {@link
+     * AppendException} whose reason is {@code CLOSED}. Its {@link QuorateException#mayHaveTakenEffect mayHaveTakenEffect} is false if the entry
+     * was never sent, and true if it may be in the log or still arrive. A slow callback delays this method by at most one more second, and is left running.
+     *
+     * @throws QuorateException if an append was given up, or has failed before, as {@link #flush()} does
+     */
+    public void close(Duration limit) {
+        producer.close(TimeLimit.of(limit), chain.client()::close);
+    }
+
+    Producer.AppendCounts appends() {
+        return producer.counts();
     }
 }

@@ -23,6 +23,7 @@ import io.quorate.protocol.types.Genesis;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -54,6 +55,7 @@ public final class QuorateBuilder {
     private Duration timeout = Duration.ofMinutes(1);
     private Duration maxAge = Duration.ofMinutes(5);
     private int bufferBytes = 32 << 20;
+    private Duration maxBlock = ChronoUnit.FOREVER.getDuration();
 
     QuorateBuilder() {}
 
@@ -238,6 +240,19 @@ public final class QuorateBuilder {
         return this;
     }
 
+    /**
+     * Sets for how long an append may block while the {@linkplain #bufferBytes buffer} is full, like Kafka's {@code max.block.ms}. It then throws
+     * with the reason {@link QuorateException.Reason#TIMED_OUT}. The client has not taken that entry, so neither its id nor its number is used,
+     * and no flush reports it. With zero, an append never blocks. By default there is no limit.
+     */
+    public QuorateBuilder maxBlock(Duration time) {
+        if (time.isNegative()) {
+            throw new IllegalArgumentException("maxBlock must not be negative, but is " + time);
+        }
+        maxBlock = time;
+        return this;
+    }
+
     /** Creates the client. It connects with its first call. */
     public Quorate build() {
         List<RpcConnection.Node> nodes = nodes();
@@ -256,10 +271,8 @@ public final class QuorateBuilder {
         Function<QuorateClient, VerifyingReader> readers = readers(chain, trusted, maxAge);
         ChainAccess access =
                 new ChainAccess(chain, client, readers.apply(client), readers, new Retries(connection, timeout));
-        return new Quorate(
-                access,
-                signer.isPresent() ? new KeySigning(access, signer.get()) : new SigningByNode(access),
-                bufferBytes);
+        Signing signing = signer.isPresent() ? new KeySigning(access, signer.get()) : new SigningByNode(access);
+        return new Quorate(access, signing, new Producer(signing, bufferBytes, maxBlock));
     }
 
     private static Function<QuorateClient, VerifyingReader> readers(

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A call has failed, and the client has given up repeating it. The message says what to do, and holds no secret. */
-public sealed class QuorateException extends RuntimeException permits AppendException, GapException {
+public sealed class QuorateException extends RuntimeException permits AppendException, GapException, WakeupException {
     /** Why a call has failed. */
     public enum Reason {
         /** No node has ever answered this client. A URL or a setting of TLS is wrong, or no node is running. */
@@ -31,7 +31,11 @@ public sealed class QuorateException extends RuntimeException permits AppendExce
         /** The client was closed. */
         CLOSED,
         /** The thread was interrupted. Its interrupt flag is set. */
-        INTERRUPTED
+        INTERRUPTED,
+        /** The limit of {@link Quorate#flush(Duration)} or {@link QuorateBuilder#maxBlock} has passed. Pending appends go on. */
+        TIMED_OUT,
+        /** Another thread has woken the consumer. The exception is a {@link WakeupException}. */
+        WOKEN_UP
     }
 
     private final transient FailureFacts failure;
@@ -64,7 +68,8 @@ public sealed class QuorateException extends RuntimeException permits AppendExce
 
     /** Whether the same call may succeed later, and repeating it cannot apply a write twice. */
     public boolean isRetryable() {
-        return failure.mayPass() && !mayHaveTakenEffect;
+        // A flush that has run out of time sends nothing when it is repeated.
+        return failure.mayPass() && (!mayHaveTakenEffect || reason() == Reason.TIMED_OUT);
     }
 
     /** How long to wait before a retry, if a node has said so. */

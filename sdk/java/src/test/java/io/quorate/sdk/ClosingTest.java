@@ -13,6 +13,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 /** The test plays the node on a plain socket, to see the client close it. All tests of this module close their clients. */
 class ClosingTest {
     private static final String REFUSAL = "{\"error\":{\"code\":-32007}}";
+    private static final String BUSY = "{'code':-32005,'data':{'retryAfterMillis':3600000}}";
 
     @AutoClose
     private final ServerSocket node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -28,8 +30,12 @@ class ClosingTest {
     ClosingTest() throws IOException {}
 
     private Quorate client() {
+        return clientOf("http://127.0.0.1:" + node.getLocalPort());
+    }
+
+    private static Quorate clientOf(String url) {
         return Quorate.builder()
-                .urls("http://127.0.0.1:" + node.getLocalPort())
+                .urls(url)
                 .developmentChain("dev")
                 .timeout(Duration.ofDays(365))
                 .build();
@@ -97,6 +103,80 @@ class ClosingTest {
                                 .reason()))
                 .containsOnly(Reason.CLOSED);
         quorate.close();
+    }
+
+    @Test
+    void closingWithALimitGivesUpACallThatIsNeverAnswered() throws IOException {
+        Quorate quorate = client();
+        CompletableFuture<Appended> append = quorate.log("@shared").append("order-17", "a");
+        try (Socket connection = acceptRequest()) {
+            assertThat(catchThrowableOfType(QuorateException.class, () -> quorate.flush(Duration.ZERO))
+                            .reason())
+                    .isEqualTo(Reason.TIMED_OUT);
+            assertThatThrownBy(() -> quorate.close(Duration.ofMillis(1))).hasMessageContaining("order-17");
+
+            assertThat(reasonOf(append)).isEqualTo(Reason.CLOSED);
+            assertClosedByClient(connection);
+        }
+        quorate.close();
+    }
+
+    @Test
+    void aWakeupEndsOnePollWhetherItHasBegunOrNot() throws IOException {
+        try (Quorate quorate = client()) {
+            LogConsumer consumer = quorate.log("@shared").followFrom(7);
+            consumer.wakeup();
+            consumer.wakeup();
+            assertThatThrownBy(() -> consumer.poll(Duration.ofDays(1))).isInstanceOf(WakeupException.class);
+
+            CompletableFuture<Boolean> isInterrupted = CompletableFuture.supplyAsync(() -> {
+                assertThatThrownBy(() -> consumer.poll(Duration.ofDays(1))).isInstanceOf(WakeupException.class);
+                return Thread.interrupted();
+            });
+            try (Socket connection = acceptRequest()) {
+                consumer.wakeup();
+
+                assertThat(isInterrupted.join()).isFalse();
+                assertClosedByClient(connection);
+            }
+            assertThat(consumer.position().index()).isEqualTo(6);
+        }
+    }
+
+    @Test
+    void anInterruptEndsAPollAndStaysSet() throws Exception {
+        try (Quorate quorate = client()) {
+            FutureTask<Boolean> poll = new FutureTask<>(() -> {
+                assertThatThrownBy(() -> quorate.log("@shared").follow().poll(Duration.ofDays(1)))
+                        .hasMessage("the thread was interrupted");
+                return Thread.interrupted();
+            });
+            Thread polling = Thread.ofPlatform().start(poll);
+            try (Socket connection = acceptRequest()) {
+                polling.interrupt();
+
+                assertThat(poll.get()).isTrue();
+                assertClosedByClient(connection);
+            }
+        }
+    }
+
+    @Test
+    void aWakeupAndACloseWithALimitEndThePauseThatANodeHasAskedFor() throws IOException {
+        try (ScriptedNode busy = ScriptedNode.failingWith(BUSY);
+                Quorate quorate = clientOf(busy.url())) {
+            LogConsumer consumer = quorate.log("@shared").follow();
+            CompletableFuture<?> poll = CompletableFuture.runAsync(() -> consumer.poll(Duration.ZERO));
+            CompletableFuture<Appended> append = quorate.log("@shared").append("a");
+            while (busy.tokens.size() < 2) {
+                Thread.yield();
+            }
+
+            consumer.wakeup();
+            assertThat(reasonOf(poll)).isEqualTo(Reason.WOKEN_UP);
+            assertThatThrownBy(() -> quorate.close(Duration.ZERO)).isInstanceOf(QuorateException.class);
+            assertThat(reasonOf(append)).isEqualTo(Reason.CLOSED);
+        }
     }
 
     @Test

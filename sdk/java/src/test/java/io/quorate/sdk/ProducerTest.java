@@ -3,17 +3,21 @@ package io.quorate.sdk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.quorate.apps.log.client.AppendConditions;
 import io.quorate.apps.log.client.LogAnswers;
+import io.quorate.apps.log.client.LogProducer;
 import io.quorate.apps.log.client.NewEntry;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.proto.LogV3Proto;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.sdk.Producer.AppendCounts;
 import io.quorate.sdk.QuorateException.Reason;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +57,7 @@ class ProducerTest {
     @AutoClose("shutdown")
     private final ExecutorService otherThread = Executors.newSingleThreadExecutor();
 
-    private final Producer producer = new Producer(new Answered(), Producer.MIN_BUFFER_BYTES);
+    private final Producer producer = new Producer(new Answered(), Producer.MIN_BUFFER_BYTES, Duration.ofDays(1));
     private final Log log = new Log(null, producer, "@log", AppendConditions.NONE);
 
     private final class Answered implements Signing {
@@ -84,7 +88,7 @@ class ProducerTest {
 
     @AfterEach
     void close() {
-        producer.close(() -> {});
+        producer.close(TimeLimit.none(), () -> {});
     }
 
     /** Answers calls until they have carried this many entries. */
@@ -124,7 +128,7 @@ class ProducerTest {
     }
 
     private static void awaitBlocked(Thread thread) {
-        while (thread.getState() != Thread.State.WAITING) {
+        while (thread.getState() != Thread.State.TIMED_WAITING) {
             assertThat(thread.isAlive()).isTrue();
             Thread.onSpinWait();
         }
@@ -164,6 +168,85 @@ class ProducerTest {
 
         assertThat(first).isCompleted();
         calls.take().answer().complete(1);
+    }
+
+    @Test
+    void aFlushThatRunsOutOfTimeWithdrawsNothingAndHidesNoFailure() throws Exception {
+        lose("1");
+        CompletableFuture<Appended> slow = new Log(null, producer, "@slow", AppendConditions.NONE).append("2", "");
+
+        QuorateException late =
+                catchThrowableOfType(QuorateException.class, () -> producer.flush(TimeLimit.of(Duration.ofMillis(1))));
+        accept(1);
+
+        assertThat(late.reason()).isEqualTo(Reason.TIMED_OUT);
+        assertThat(late.mayHaveTakenEffect() && late.isRetryable()).isTrue();
+        assertThat(slow.join().id()).isEqualTo("2");
+        assertReports("1", () -> producer.flush(TimeLimit.of(Duration.ofSeconds(Long.MAX_VALUE))));
+    }
+
+    @Test
+    void aCloseThatRunsOutOfTimeSaysWhichEntriesWereNeverSentAndIgnoresALateAnswer() throws Exception {
+        CompletableFuture<Appended> done = log.append("1", "");
+        accept(1);
+        producer.flush();
+        CompletableFuture<Appended> sent = log.append("2", "");
+        Call call = calls.take();
+        CompletableFuture<Appended> unsent = log.append("3", "");
+
+        // The call ends only once the client has given up.
+        QuorateException thrown = catchThrowableOfType(
+                QuorateException.class,
+                () -> producer.close(
+                        TimeLimit.of(Duration.ZERO), () -> call.answer().complete(1)));
+
+        assertThat(thrown).hasMessageContaining("entry \"2\"");
+        assertThat(thrown.mayHaveTakenEffect()).isTrue();
+        assertThat(done.join().id()).isEqualTo("1");
+        assertThat(Stream.of(sent, unsent).map(ProducerTest::failureOf))
+                .extracting(AppendException::reason, AppendException::mayHaveTakenEffect)
+                .containsExactly(tuple(Reason.CLOSED, true), tuple(Reason.CLOSED, false));
+        assertThat(producer.counts()).returns(0L, AppendCounts::pending).returns(1L, AppendCounts::proven);
+        assertThat(calls).isEmpty();
+    }
+
+    @Test
+    void aCloseWithALimitLeavesAStuckCallbackBehindAndReportsNoLoss() throws Exception {
+        Semaphore stuck = new Semaphore(0);
+        CompletableFuture<Appended> append = log.append("1", "");
+        CompletableFuture<Void> entered = new CompletableFuture<>();
+        CompletableFuture<Void> callback = append.thenRun(() -> {
+            entered.complete(null);
+            stuck.acquireUninterruptibly();
+        });
+        accept(1);
+        entered.join();
+
+        producer.close(TimeLimit.of(Duration.ZERO), () -> {});
+
+        assertThat(callback).isNotDone();
+        stuck.release();
+    }
+
+    @Test
+    void anAppendThatFindsNoRoomInTimeIsThrownAndKeepsItsNumber() throws Exception {
+        Producer impatient = new Producer(new Answered(), Producer.MIN_BUFFER_BYTES, Duration.ZERO);
+        NamedProducer named = new NamedProducer(
+                new Log(null, impatient, "@log", AppendConditions.NONE),
+                LogProducer.opened("copy", LogProducer.newSession(), 0));
+        Event large = Event.of(new byte[40_000]);
+        named.append(1, large);
+
+        QuorateException full = catchThrowableOfType(QuorateException.class, () -> named.append(2, large));
+        accept(1);
+        impatient.flush();
+        named.append(2, large);
+        accept(1);
+        impatient.close(TimeLimit.none(), () -> {});
+
+        assertThat(full.reason()).isEqualTo(Reason.TIMED_OUT);
+        assertThat(full.isRetryable() && !full.mayHaveTakenEffect()).isTrue();
+        assertThat(entries).containsExactly("copy-1", "copy-2");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.quorate.network.LogCapture;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.Height;
 import io.quorate.sdk.Event;
+import io.quorate.sdk.LogConsumer;
 import io.quorate.sdk.ProvenEntry;
 import io.quorate.sdk.Quorate;
 import io.quorate.sdk.QuorateException;
@@ -151,12 +152,17 @@ class PrivateLogsTest {
                     .extracting(ProvenEntry::text, ProvenEntry::headers)
                     .containsExactly(PLANTED + 0, List.of(EntryHeader.of(PLANTED, PLANTED)));
             assertThat(buyer.log(log).find("validator-2", "paid-7")).contains(201L);
+            LogConsumer fromEnd = buyer.log(log).followFromEnd();
             assertThat(buyer.log(log)
                             .producer("import")
                             .append(5, Event.of(PLANTED))
                             .join()
                             .index())
                     .isEqualTo(202);
+            assertThat(List.of(fromEnd, buyer.log(log).followFrom(202)))
+                    .allSatisfy(consumer -> assertThat(consumer.poll(Duration.ZERO))
+                            .map(ProvenEntry::text)
+                            .containsExactly(PLANTED));
         }
         assertThat(two.succeed("log read " + log + " --index 8 --chain genesis.json --rpc-token-file "
                         + two.file("payables.token")))

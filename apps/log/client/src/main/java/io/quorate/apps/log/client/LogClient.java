@@ -15,6 +15,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.UnprovenException;
 import io.quorate.client.VerifyingReader;
+import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.log.BatchCalls;
 import io.quorate.modules.log.LogNames;
 import io.quorate.modules.log.LogTables;
@@ -187,6 +188,23 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
     /** A log's bounds, members and retention time. They are the node's word, even if there is a verifier. */
     public LogDetails get(String log) throws RpcErrorException, IOException, InterruptedException {
         return client.call("log.get", Json.object().put("log", log), LogDetails.class);
+    }
+
+    /**
+     * The proven position after a log's newest entry, even if that was deleted.
+     *
+     * @throws IllegalStateException if there is no verifier
+     */
+    public LogPosition end(String log) throws RpcErrorException, IOException, InterruptedException {
+        Outcome.Proven proven = verifier.orElseThrow(() -> new IllegalStateException("this needs a verifier"))
+                .prove(new AboutLog(LogNames.require(log), Long.MAX_VALUE, 1));
+        LogRange range = LogRange.of(proven.claim()).orElseThrow();
+        return range.newest() == 0
+                ? LogPosition.before(1)
+                : new LogPosition(
+                        Optional.of(AsOf.of(proven.under(), false).chainId()),
+                        range.newest(),
+                        Optional.of(Hash.of(range.previousHash().toBytes())));
     }
 
     /** Deletes a bounded number of the entries below an index. Call it again while the result says {@code more}. */

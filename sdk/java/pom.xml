@@ -27,6 +27,13 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
+    <!-- Only QuorateMetrics needs it, and a program that uses that class has its own. -->
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
   <build>
     <plugins>
@@ -46,7 +53,8 @@
                   <excludes>
                     <exclude>org.rocksdb</exclude>
                     <exclude>io.netty</exclude>
-                    <exclude>io.micrometer</exclude>
+                    <exclude>io.micrometer:*:*:*:compile</exclude>
+                    <exclude>io.micrometer:*:*:*:runtime</exclude>
                     <exclude>ch.qos.logback</exclude>
                     <exclude>org.slf4j</exclude>
                   </excludes>

@@ -5,10 +5,11 @@
  * <pre>
  *   Log.append -> Producer -> Appender (signed by SigningByNode or KeySigning) -> Retries -> RpcConnection
  *                 Producer -> Callbacks -> the futures
- *   Log.follow -> LogConsumer -> LogCursor -> Retries -> VerifyingReader
+ *   Log.follow -> LogConsumer -> WakeablePoll -> LogCursor -> Retries -> VerifyingReader
  * </pre>
  *
  * <p>See docs/build/client.md. May depend on the client libraries of the platform and of all applications, and on SLF4J's interface.
+ * Only {@code QuorateMetrics} may use Micrometer, which a program need not have.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.sdk;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quorate.apps.log.client.LogPosition;
 import io.quorate.client.Consistency;
 import io.quorate.client.RpcConnection;
@@ -23,6 +25,8 @@ import io.quorate.sdk.Quorate;
 import io.quorate.sdk.QuorateBuilder;
 import io.quorate.sdk.QuorateException;
 import io.quorate.sdk.QuorateException.Reason;
+import io.quorate.sdk.QuorateMetrics;
+import io.quorate.sdk.WakeupException;
 import io.quorate.sdk.Watcher;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
@@ -173,6 +178,7 @@ class JavaClientTest {
             assertThat(log.follow(gap.end()).poll(WAIT))
                     .extracting(ProvenEntry::text)
                     .containsExactly("d");
+            assertThatThrownBy(() -> log.followFrom(3).poll(WAIT)).isInstanceOf(GapException.class);
             LogConsumer fromOldest = log.follow();
             assertThat(fromOldest.poll(WAIT)).extracting(ProvenEntry::text).containsExactly("d");
             assertThat(fromOldest.poll(Duration.ofMillis(50))).isEmpty();
@@ -186,6 +192,86 @@ class JavaClientTest {
                                     () -> other.follow(stored).poll(WAIT))
                             .reason())
                     .isEqualTo(Reason.HISTORY_CHANGED);
+        }
+    }
+
+    @Test
+    void aConsumerBeginsAtAnIndexOrAtTheEnd() {
+        try (Quorate quorate = client(SignedBy.NODE)) {
+            Log log = quorate.log("acme/ends");
+            LogConsumer ofNewLog = log.followFromEnd();
+            LogConsumer ahead = log.followFrom(3);
+            assertThat(ahead.poll(Duration.ofMillis(50))).isEmpty();
+            log.append("a");
+            log.append("b").join();
+            LogConsumer fromEnd = log.followFromEnd();
+            String stored = fromEnd.position().toString();
+            log.append("c");
+            quorate.flush(WAIT);
+
+            assertThat(LogPosition.parse(stored))
+                    .isEqualTo(log.get(2).orElseThrow().position());
+            assertThat(poll(ofNewLog, 3)).extracting(ProvenEntry::text).containsExactly("a", "b", "c");
+            for (LogConsumer consumer : List.of(ahead, fromEnd, log.follow(LogPosition.parse(stored)))) {
+                assertThat(consumer.poll(WAIT)).extracting(ProvenEntry::text).containsExactly("c");
+            }
+        }
+    }
+
+    @Test
+    void wakeupsAtAnyMomentLoseAndRepeatNoEntry() {
+        try (Quorate quorate = client(SignedBy.NODE)) {
+            Log log = quorate.log("acme/woken");
+            LogConsumer consumer = log.follow();
+            List<Long> indexes = new ArrayList<>();
+            for (int round = 1; round <= 8; round++) {
+                log.append("a")
+                        .thenRunAsync(
+                                consumer::wakeup,
+                                CompletableFuture.delayedExecutor(round * round, TimeUnit.MILLISECONDS));
+                assertThatThrownBy(() -> {
+                            while (true) {
+                                consumer.poll(Duration.ofDays(1)).forEach(entry -> indexes.add(entry.index()));
+                            }
+                        })
+                        .isInstanceOf(WakeupException.class);
+            }
+            poll(consumer, 8 - indexes.size()).forEach(entry -> indexes.add(entry.index()));
+
+            assertThat(indexes).isEqualTo(LongStream.rangeClosed(1, 8).boxed().toList());
+        }
+    }
+
+    @Test
+    void theMetersShowHowFarAConsumerIsBehind() {
+        MeterRegistry registry = new SimpleMeterRegistry();
+        try (Quorate quorate = client(SignedBy.NODE)) {
+            Log log = quorate.log("acme/lag");
+            LogConsumer consumer = log.follow();
+            new QuorateMetrics(quorate).bindTo(registry);
+            new QuorateMetrics(consumer).bindTo(registry);
+            // They are more than one poll returns.
+            IntStream.range(0, 40).forEach(_ -> log.append(new byte[60 << 10]));
+            quorate.flush();
+
+            int left = 40 - consumer.poll(WAIT).size();
+            assertThat(registry.get("quorate.consumer.lag").gauge().value())
+                    .isPositive()
+                    .isEqualTo(left);
+            poll(consumer, left);
+
+            assertThat(consumer.lag()).hasValue(0);
+            assertThat(registry.get("quorate.consumer.lag.age").timeGauge().value())
+                    .isNotNegative();
+            assertThat(registry.get("quorate.consumer.entries")
+                            .functionCounter()
+                            .count())
+                    .isEqualTo(40);
+            assertThat(registry.get("quorate.producer.appends")
+                            .tag("result", "proven")
+                            .functionCounter()
+                            .count())
+                    .isEqualTo(40);
         }
     }
 

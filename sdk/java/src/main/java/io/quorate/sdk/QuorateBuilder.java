@@ -113,15 +113,22 @@ public final class QuorateBuilder {
 
     /** Sets the token that gives access to the nodes. Without a {@linkplain #key key}, the nodes sign the writes that it allows. */
     public QuorateBuilder token(String secret) {
-        String stripped = SavedText.firstLine(secret);
-        if (!stripped.matches("[!-~]+")) {
-            throw new IllegalArgumentException("the token is empty, or has spaces or unprintable characters");
-        }
+        String stripped = SuppliedToken.require(secret);
         token = Optional.of(() -> Optional.of(stripped));
         return this;
     }
 
-    /** Like {@link #token}, from a file that only its owner may read. It is read again for each request, so you can replace it. */
+    /**
+     * Like {@link #token(String)}, for a token that changes, such as one of an identity provider. The client calls the function in {@link #build}
+     * and for each request, from several threads, so it should cache its token. While it throws or returns no token, the client logs a warning and
+     * uses the last one that it has got, if any.
+     */
+    public QuorateBuilder token(Supplier<String> current) {
+        token = Optional.of(new SuppliedToken(Objects.requireNonNull(current, "current")));
+        return this;
+    }
+
+    /** Like {@link #token(String)}, from a file that only its owner may read. It is read again for each request, so you can replace it. */
     public QuorateBuilder tokenFile(Path file) {
         token = Optional.of(readToken(file));
         return this;

@@ -5,6 +5,7 @@ import io.quorate.api.genesis.GenesisException;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.http.TrustedNetwork;
 import io.quorate.api.settings.TokenSource;
+import io.quorate.api.settings.TokenText;
 import io.quorate.api.text.Nearest;
 import io.quorate.api.text.Quoted;
 import io.quorate.api.text.SavedText;
@@ -113,18 +114,17 @@ public final class QuorateBuilder {
 
     /** Sets the token that gives access to the nodes. Without a {@linkplain #key key}, the nodes sign the writes that it allows. */
     public QuorateBuilder token(String secret) {
-        String stripped = SuppliedToken.require(secret);
+        String stripped = TokenText.parse(secret);
         token = Optional.of(() -> Optional.of(stripped));
         return this;
     }
 
     /**
-     * Like {@link #token(String)}, for a token that changes, such as one of an identity provider. The client calls the function in {@link #build}
-     * and for each request, from several threads, so it should cache its token. While it throws or returns no token, the client logs a warning and
-     * uses the last one that it has got, if any.
+     * Like {@link #token(String)}, for a token that changes, such as one of an identity provider. The client calls the function for each
+     * request, from several threads, so it should cache its token. If it throws or returns no token, the call is denied and nothing is sent.
      */
     public QuorateBuilder token(Supplier<String> current) {
-        token = Optional.of(new SuppliedToken(Objects.requireNonNull(current, "current")));
+        token = Optional.of(TokenText.suppliedBy(Objects.requireNonNull(current, "current")));
         return this;
     }
 

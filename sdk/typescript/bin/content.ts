@@ -23,19 +23,13 @@ export function contentReport(claim: Claim): { lines: string[]; json: JsonObject
   if (claim.kind !== "executed") return { lines: [], json: {} };
   const ok = !claim.result.failure;
   const caveat = caveatOf(claim.result.results);
-  if (!claim.content) {
-    return {
-      lines: ["note: the receipt proves only the result, and not the transaction's sender or calls"],
-      json: { ok, caveat },
-    };
-  }
+  if (!claim.content) return { lines: [], json: { ok, caveat } };
   const { sender, operations } = contentFacts(claim.content);
   const calls = operations.map((operation) => ({ module: operation.module, call: callJson(operation) }));
   const lines = [
     row("sender", toHex(sender)),
     ...calls.map(({ module, call }, i) => row(`call ${i + 1}`, `${quoted(module)} ${stringifyJson(call)}`)),
     ...(ok ? [] : [row("failure", "no call took effect")]),
-    "note: the receipt proves the sender's key, and not which member that key belongs to",
   ];
   return { lines, json: { ok, caveat, sender: toHex(sender), calls } };
 }

@@ -2,15 +2,7 @@ import { createHash } from "node:crypto";
 import { createReadStream, readdirSync, statSync } from "node:fs";
 import { basename, isAbsolute, join, normalize, sep } from "node:path";
 import { parseArgs } from "node:util";
-import {
-  fromHex,
-  parseGenesis,
-  parsePin,
-  type ApprovalQuery,
-  type Genesis,
-  type Pin,
-  type Subject,
-} from "@quorate/client";
+import { fromHex, parseGenesis, parsePin, type ApprovalQuery, type Subject } from "@quorate/client";
 import { checkSubject } from "#internal/approvals/opening";
 import { equal, MIB } from "#internal/bytes";
 import { messageOf } from "#internal/errors";
@@ -18,6 +10,7 @@ import { quoted } from "#internal/quoted";
 import { EXPORT_LINE, requireLogName } from "#internal/receipt/range";
 import { ANSWERS, type ClaimSubject } from "./answer.js";
 import { requireEmpty } from "./export.js";
+import type { Question } from "./finding.js";
 import type { RangeDemand } from "./range.js";
 
 export const HELP = `Verify a receipt offline against the genesis file, as quorate verify does.
@@ -71,18 +64,12 @@ Example:
       --request release-7 --file app.tar.gz`;
 
 /** What the command line asks for, with the contents of the files that it names. */
-export interface Options {
-  genesis: Genesis;
+export interface Options extends Question {
   /** Empty if the file is an exported log. */
   receipt: Uint8Array;
   /** An exported log, which may be too large to hold. */
   exportedLog?: AsyncIterable<Uint8Array>;
-  pin?: Pin;
   json: boolean;
-  range?: RangeDemand;
-  subject?: ClaimSubject;
-  /** The value of --expect. */
-  expected?: string;
   approval?: { query: ApprovalQuery; exportDirectory?: string };
 }
 

@@ -5,6 +5,8 @@ import { bytesOf, equal } from "#internal/bytes";
 import { check } from "#internal/errors";
 import { printable, quoted } from "#internal/quoted";
 
+const utf8 = new TextDecoder("utf-8", { ignoreBOM: true });
+
 /** The options --log, --from and --to. */
 export interface RangeDemand {
   log: string;
@@ -59,13 +61,16 @@ export function rangeReport({ log, oldest, newest, entries }: LogRange): { lines
 }
 
 export function entryRow(entry: LogEntry): string {
-  const { index, timeMillis, member, sealed } = entry;
-  const data = sealed ? `0x... (encrypted, ${sealed.data.length} bytes)` : escaped(entry.data);
-  return `${String(index).padStart(6)}  ${formatTime(timeMillis).padEnd(24)}  ${member.padEnd(12)} ${data}`;
+  const { index, timeMillis, member } = entry;
+  return `${String(index).padStart(6)}  ${formatTime(timeMillis).padEnd(24)}  ${member.padEnd(12)} ${dataText(entry)}`;
+}
+
+export function dataText(entry: LogEntry): string {
+  return entry.sealed ? `0x... (encrypted, ${entry.sealed.data.length} bytes)` : escaped(entry.data);
 }
 
 /** Printable text as it is, other text as a JSON string, and anything else in hexadecimal after `0x`. */
-function escaped(data: Uint8Array): string {
+export function escaped(data: Uint8Array): string {
   const text = textOf(data);
   if (text === undefined) return `0x${toHex(data)}`;
   return /^("|0x)/.test(text) || printable(text) !== text ? quoted(text) : text;
@@ -94,6 +99,6 @@ export function entryJson(entry: LogEntry): JsonObject {
 }
 
 function textOf(data: Uint8Array): string | undefined {
-  const text = Buffer.from(data).toString();
+  const text = utf8.decode(data);
   return equal(bytesOf(text), data) ? text : undefined;
 }

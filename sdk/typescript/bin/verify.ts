@@ -4,8 +4,6 @@ import {
   Choice,
   ReceiptRefusedError,
   stringifyJson,
-  verifyAnyReceipt,
-  verifyExport,
   verifyRequest,
   type ApprovalQuery,
   type ApprovalResult,
@@ -18,13 +16,13 @@ import { idOf, requestOf } from "#internal/approvals/opening";
 import { formatTime } from "#internal/approvals/text";
 import { messageOf } from "#internal/errors";
 import { printable, quoted } from "#internal/quoted";
-import { readRange, readSelection } from "#internal/receipt/range";
-import { answerOf, checkSubject, differenceFrom } from "./answer.js";
+import { differenceFrom } from "./answer.js";
 import { contentReport } from "./content.js";
 import { exportStatements } from "./export.js";
+import { examineExport, examineReceipt, NO_TRUSTED_BLOCK } from "./finding.js";
 import { HELP, readOptions, type Options } from "./options.js";
-import { checkDemand, entryJson, entryRow, exportText, rangeReport, rangeText } from "./range.js";
-import { asOf, blockJson, claimText, details, row, votesJson } from "./report.js";
+import { entryJson, entryRow, rangeReport } from "./range.js";
+import { asOf, blockJson, details, row, votesJson } from "./report.js";
 
 interface Report {
   status: number;
@@ -35,26 +33,13 @@ interface Report {
 }
 
 const OTHER_ANSWER = 3;
-const UNPINNED =
-  "note: no trusted block given: verification assumes that no quorum of past consensus keys was ever compromised; name a known block with --trusted HEIGHT:ID";
+const UNPINNED = `note: ${NO_TRUSTED_BLOCK}; name a known block with --trusted HEIGHT:ID`;
 
-function checkReceipt({ genesis, receipt, pin, range: demand, subject, expected }: Options): Report {
-  const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
-  const range = readRange(claim, block.chain);
-  if (demand) checkDemand(demand, range, expected === "absent");
-  if (subject) checkSubject(subject, claim);
-  if (claim.kind === "entries" && claim.entries.some(({ kind }) => kind.startsWith("approvals/"))) {
-    // The receipt of a rejected request is as genuine as that of an approved one.
-    throw new Error("this is a receipt of approvals: say what must be approved with --policy PIN and --request NAME");
-  }
-  const selection = range ?? readSelection(claim, block.chain);
-  const statement = `${selection ? rangeText(selection) : claimText(claim)}, ${asOf(block)}`;
+function checkReceipt(options: Options): Report {
+  const { receipt, pin, expected } = options;
+  const { block, claim, selection, statement, notes, answer } = examineReceipt(options, receipt);
   const content = selection ? rangeReport(selection) : contentReport(claim);
-  const lines = [`proven: ${statement}`, ...content.lines];
-  if (claim.kind === "entry" && claim.entry.kind === "decision" && claim.entry.value) {
-    lines.push("note: this is no approval: the opener chose the rules, and the votes are only the validators' word");
-  }
-  const answer = answerOf(claim, block, range);
+  const lines = [`proven: ${statement}`, ...content.lines, ...notes.map((note) => `note: ${note}`)];
   const difference = differenceFrom(expected, answer);
   return {
     status: difference ? OTHER_ANSWER : 0,
@@ -65,17 +50,9 @@ function checkReceipt({ genesis, receipt, pin, range: demand, subject, expected 
 
 /** Prints each entry once it is proven, so the verdict comes last. */
 async function checkExportedLog(options: Options, file: AsyncIterable<Uint8Array>): Promise<Report> {
-  const { genesis, pin, range: demand, subject, expected, json } = options;
-  // Otherwise the file's author could choose a question that is easier to answer.
-  if (subject || expected !== undefined) {
-    throw new ReceiptRefusedError("form", "this is an exported log, which cannot answer what the options ask");
-  }
+  const { pin, json } = options;
   const onEntry = (entry: LogEntry) => console.log(printable(json ? stringifyJson(entryJson(entry)) : entryRow(entry)));
-  const part = { log: demand?.log, fromIndex: demand?.from, toIndex: demand?.to };
-  const proven = await verifyExport(genesis, file, { ...part, pin, onEntry });
-  const { block, log, first, last, isWhole } = proven;
-  const extent = isWhole ? "includes all that it had" : "is a part of what it had";
-  const statement = `${exportText(proven, demand)}; that ${extent} ${asOf(block)}`;
+  const { block, log, first, last, statement } = await examineExport(options, file, onEntry);
   return {
     status: 0,
     lines: [`proven: ${statement}`, ...(pin ? [] : [UNPINNED])],

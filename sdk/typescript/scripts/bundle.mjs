@@ -5,8 +5,9 @@
 // stays a dependency, since programs share its types with the code that they generate for their own modules.
 import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
-import { resolve } from "node:path";
 import { build } from "esbuild";
+import { browserTwins } from "./browser-twins.ts";
+import { licensesOf } from "./licenses.ts";
 
 const common = {
   bundle: true,
@@ -45,16 +46,6 @@ const { metafile } = await build({
   metafile: true,
 });
 
-/** These files use parts of Node.js, and have a twin for browsers. */
-const browserTwins = {
-  name: "browser-twins",
-  setup(bundler) {
-    bundler.onResolve({ filter: /^\.\.?\/(aes|connection|sha256)\.js$/ }, ({ path, resolveDir }) => ({
-      path: resolve(resolveDir, path.replace(/\.js$/, "-browser.ts")),
-    }));
-  },
-};
-
 const forBrowsers = await build({
   ...common,
   entryPoints: ["src/index.ts", "src/gen/**/*.ts"],
@@ -88,10 +79,4 @@ cpSync("dist/esm", "dist/cjs", {
 writeFileSync("dist/cjs/package.json", `${JSON.stringify({ type: "commonjs", sideEffects: false })}\n`);
 
 const inputs = Object.keys({ ...metafile.inputs, ...forBrowsers.metafile.inputs });
-const libraries = inputs.flatMap((path) => /.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []);
-const notices = [...new Set(libraries)].sort().map((directory) => {
-  const { name, version } = JSON.parse(readFileSync(`${directory}/package.json`, "utf8"));
-  const license = readdirSync(directory).find((file) => file.startsWith("LICENSE"));
-  return `${name} ${version}\n\n${readFileSync(`${directory}/${license}`, "utf8")}`;
-});
-writeFileSync("dist/THIRD-PARTY-LICENSES.txt", notices.join("\n\n"));
+writeFileSync("dist/THIRD-PARTY-LICENSES.txt", licensesOf(inputs));

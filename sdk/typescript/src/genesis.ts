@@ -25,6 +25,8 @@ export interface Genesis {
   readonly name: string;
   /** In hex. */
   readonly chainId: string;
+  /** Whether it is a development chain, whose validators may use keys that everybody knows. */
+  readonly development: boolean;
   /** The signature schemes of votes. Transactions may also use Ed25519. */
   readonly schemes: readonly string[];
   /** The first validator set. */
@@ -131,6 +133,7 @@ export function parseGenesis(content: Content): Genesis {
     return {
       name: file.name,
       chainId: toHex(hash("quorate.genesis.v1", stringifyJson(canonical))),
+      development: file.development,
       schemes: file.scheme.split(","),
       validators: file.validators.map(({ consensusKey, stake }) => ({
         key: fromHex(consensusKey),

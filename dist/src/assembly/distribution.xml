@@ -95,6 +95,9 @@
       <source>${project.basedir}/../LICENSE</source>
     </file>
     <file>
+      <source>${project.basedir}/../node/src/main/resources/io/quorate/node/dashboard/quorate-verify.html</source>
+    </file>
+    <file>
       <source>${project.basedir}/../config/node.example.toml</source>
     </file>
     <file>

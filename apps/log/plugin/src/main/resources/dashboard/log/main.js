@@ -6,6 +6,7 @@ import { bytes, clip, count, duration, instant, whole } from "../format.js";
 import { connection, every, showError } from "../main.js";
 import { addBuiltPages } from "../pages.js";
 import { keyed, withState } from "../patch.js";
+import { receiptButton, verifierLink } from "../receipts.js";
 import { addFinder } from "../search.js";
 import { fieldsOf, inline, valueBox } from "../text.js";
 
@@ -128,7 +129,7 @@ async function entryList({ title, log, from, last }) {
       ? note(
           "This log is private, so its entries are encrypted. A reader gets them with ",
           code(`quorate log read ${log}`),
-          ".",
+          ". A receipt keeps its entry encrypted. Whoever has a receipt with the plain text can read that entry.",
         )
       : "",
     html(
@@ -142,7 +143,13 @@ async function entryList({ title, log, from, last }) {
     ),
     html("ol", { id: "log-entries", "aria-label": `Entries, ${ascends ? "oldest" : "newest"} first` }, ...items),
     html("div", { class: "pager" }, ascends ? newer : older),
-    note("This page trusts its node. ", code(`quorate receipt --log ${log} --from INDEX`), " fetches a proof."),
+    note(
+      "This page trusts its node. With an entry's receipt, ",
+      code("quorate verify"),
+      " or the ",
+      verifierLink(),
+      " proves that entry.",
+    ),
   );
 }
 
@@ -289,6 +296,21 @@ function formOf({ sealed, data }) {
   return data === undefined ? ", in hexadecimal" : "";
 }
 
+/**
+ * Only a click on the second button asks the node to disclose a private entry.
+ * @param {string} log
+ * @param {number} index
+ * @returns {HTMLElement[]}
+ */
+function receiptButtons(log, index) {
+  const entry = { log, fromIndex: index, limit: 1 };
+  const name = `${log.replace(/^@/, "").replace(/\/\+?/, "-")}-${index}`;
+  const receipt = receiptButton(connection, entry, `${name}.receipt`, { small: true });
+  if (!isPrivate(log)) return [receipt];
+  const look = { label: "Download with plain text", small: true };
+  return [receipt, receiptButton(connection, { ...entry, disclose: true }, `${name}-disclosed.receipt`, look)];
+}
+
 function entryItem(log, entry) {
   const { index, member, height, timeMillis, id, data, dataHex, hash } = entry;
   const { entryKey, entryKeyHex, headers, producer, sequence, sealed } = entry;
@@ -314,6 +336,7 @@ function entryItem(log, entry) {
           "key ",
           link(`#log/${log}?key=${entryKeyHex}`, html("span", {}, ...keyText(entryKey, entryKeyHex))),
         ),
+    ...receiptButtons(log, index),
   );
   return keyed(
     hash,

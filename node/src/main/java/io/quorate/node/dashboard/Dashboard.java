@@ -30,6 +30,8 @@ public final class Dashboard {
             "trusted-types worker",
             "require-trusted-types-for 'script'");
 
+    private static final String HTML = "text/html; charset=utf-8";
+
     private static final List<String> FILES = List.of(
             "blocks.js",
             "charts.js",
@@ -56,6 +58,9 @@ public final class Dashboard {
             "unseen.js",
             "verdict.js");
 
+    /** Generated in sdk/typescript. It is served as a download, so that it stays outside the origin that holds tokens. */
+    private static final String VERIFIER = "quorate-verify.html";
+
     private final Map<String, HttpAnswer> answers;
 
     private Dashboard(Map<String, HttpAnswer> answers) {
@@ -75,7 +80,10 @@ public final class Dashboard {
             part.files()
                     .forEach((file, resource) -> answers.put(part.path(file), answer(typeOf(file), read(resource))));
         }
-        answers.put("/", answer("text/html; charset=utf-8", page(parts).getBytes(UTF_8)));
+        answers.put(
+                "/dashboard/" + VERIFIER,
+                answer(HTML, read(VERIFIER)).with("Content-Disposition", "attachment; filename=" + VERIFIER));
+        answers.put("/", answer(HTML, page(parts).getBytes(UTF_8)));
         return new Dashboard(answers);
     }
 

@@ -16,7 +16,7 @@ import {
 } from "./dom.js";
 import { bytes, count, instant, label, misbehaviour, whole } from "./format.js";
 import { addBuiltPages } from "./pages.js";
-import { receiptButton } from "./receipts.js";
+import { receiptButton, verifierLink } from "./receipts.js";
 import { fieldsOf, inline } from "./text.js";
 
 const BLOCKS = 20;
@@ -308,7 +308,13 @@ function transactionSections(title, transaction, connection) {
       "div",
       { class: "receipt" },
       receiptButton(connection, { tx: id }, `${id.slice(0, 8)}.receipt`),
-      note("This page trusts its node. With the receipt, ", code("quorate verify"), " proves the outcome offline."),
+      note(
+        "This page trusts its node. With the receipt, ",
+        code("quorate verify"),
+        " or the ",
+        verifierLink(),
+        " proves the outcome.",
+      ),
     ),
   );
   if (withheld)

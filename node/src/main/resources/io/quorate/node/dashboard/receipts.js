@@ -1,6 +1,6 @@
-// Saves receipts as files for quorate verify.
+// Saves receipts as files for quorate verify and the offline verifier.
 
-import { html, setText } from "./dom.js";
+import { html, link, setText } from "./dom.js";
 import { withState } from "./patch.js";
 
 /** The receipt of a block is its proof, as JSON. */
@@ -18,9 +18,16 @@ export async function saveReceipt(connection, parameters, file) {
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }
 
-/** A button that saves a receipt, and shows beside itself why it could not. */
-export function receiptButton(connection, parameters, file) {
-  const button = html("button", { type: "button" }, "Download receipt");
+/**
+ * A button that saves a receipt, and shows beside itself why it could not.
+ * @param {import("./connection.js").Connection} connection
+ * @param {object} parameters
+ * @param {string} file
+ * @param {{ label?: string, small?: boolean }} [look]
+ * @returns {HTMLElement}
+ */
+export function receiptButton(connection, parameters, file, { label = "Download receipt", small = false } = {}) {
+  const button = html("button", { type: "button", ...(small && { class: "small" }) }, label);
   const error = html("span", { role: "alert" });
   button.addEventListener("click", () => {
     setText(error, "");
@@ -28,5 +35,8 @@ export function receiptButton(connection, parameters, file) {
       setText(error, ` The node gave no receipt: ${failure.message}`),
     );
   });
-  return withState(JSON.stringify(parameters), html("p", {}, button, error));
+  return withState(JSON.stringify(parameters), html(small ? "span" : "p", {}, button, error));
 }
+
+/** @returns {HTMLElement} */
+export const verifierLink = () => link("dashboard/quorate-verify.html", "offline verifier");

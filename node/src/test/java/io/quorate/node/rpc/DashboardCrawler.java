@@ -32,12 +32,16 @@ public final class DashboardCrawler {
             assertThat(file.headers().firstValue("content-security-policy"))
                     .as(path)
                     .isPresent();
+            seen.add(path);
+            // The page does not load what it offers as a download.
+            if (file.headers().firstValue("content-disposition").isPresent()) {
+                continue;
+            }
             // A namespace, and the home page in the licence notice of a library.
             assertThat(file.body().replace("http://www.w3.org/2000/svg", "").replace("@link https://", ""))
                     .as(path)
                     .isNotBlank()
                     .doesNotContain("http://", "https://", "innerHTML", "document.write", "eval(");
-            seen.add(path);
             Matcher link = LINK.matcher(file.body());
             while (link.find()) {
                 String next = URI.create(path).resolve(link.group(1)).getPath();

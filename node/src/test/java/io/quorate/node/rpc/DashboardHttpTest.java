@@ -56,6 +56,16 @@ class DashboardHttpTest {
     }
 
     @Test
+    void theVerifierIsADownloadThatNeedsNoToken() {
+        try (RpcHarness rpc = new RpcHarness(directory, guarded("secret"))) {
+            HttpResponse<String> file = rpc.get("/dashboard/quorate-verify.html");
+            assertThat(file.headers().firstValue("content-disposition"))
+                    .contains("attachment; filename=quorate-verify.html");
+            assertThat(file.body()).contains("<title>Quorate verifier</title>");
+        }
+    }
+
+    @Test
     void headIsAnsweredWithoutTheBody() {
         try (RpcHarness rpc = new RpcHarness(directory)) {
             int length = rpc.get("/").body().getBytes(StandardCharsets.UTF_8).length;

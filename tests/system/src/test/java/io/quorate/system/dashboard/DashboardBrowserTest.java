@@ -127,6 +127,24 @@ class DashboardBrowserTest {
     }
 
     @Test
+    void anAuditorChecksReceiptsAndAnExportOffline(@TempDir Path directory) throws Exception {
+        try (InProcessCluster cluster =
+                InProcessCluster.in(directory).developmentChain("dev").start()) {
+            String url = cluster.node("alice").rpcUrl();
+            String genesis =
+                    Path.of("../../config/chains/dev.json").toAbsolutePath().toString();
+            String export = directory.resolve("orders.export").toString();
+            try (BrowserScript script = BrowserScript.start(installed, "auditor.js", url + "/", genesis, export)) {
+                script.awaitRequest("export");
+                CommandResult exported = CommandResult.of("log", "export", "orders", "--out", export, "--rpc", url);
+                assertThat(exported.status()).as("%s", exported).isZero();
+                script.done();
+                script.awaitSuccess();
+            }
+        }
+    }
+
+    @Test
     void onlyWhatCannotBeSeenIsReplaced(@TempDir Path directory) throws Exception {
         BrowserScript.runWithoutBrowser(directory, "unseen.test.mjs", List.of("unseen.js"));
     }

@@ -12,12 +12,13 @@ public final class TypeScriptPackage {
     public TypeScriptPackage(Path directory) throws IOException, InterruptedException {
         Programs.require("npm", "install Node.js 26 or newer");
         shell = Shell.in(directory);
-        run("(cd '" + Path.of("../..").toAbsolutePath() + "' && tar -c"
-                + " --exclude=sdk/typescript/{node_modules,build,dist}"
-                + " {node,apps/*/plugin}/src/main/resources apps/*/core/src/main/proto"
-                + " dist/src/apps/resources/META-INF/quorate/chain-ids.properties sdk/input-cases.json"
-                + " tests/simulation/src/test/resources/verify"
-                + " sdk/typescript tests/client-benchmark docs config/chains */src/main/proto .editorconfig) | tar -x");
+        run(
+                "(cd '" + Path.of("../..").toAbsolutePath() + "' && tar -c"
+                        + " --exclude=sdk/typescript/{node_modules,build,dist}"
+                        + " {node,apps/*/plugin}/src/main/resources apps/*/core/src/main/proto"
+                        + " dist/src/apps/resources/META-INF/quorate/chain-ids.properties sdk/input-cases.json"
+                        + " tests/simulation/src/test/resources/verify"
+                        + " sdk/typescript tests/client-benchmark docs config/chains */src/main/proto .editorconfig LICENSE) | tar -x");
     }
 
     /** A shell at the top of the copy. */

@@ -61,6 +61,7 @@
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-format.version>2.103.0</palantir-format.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <nimbus-jose-jwt.version>11.0</nimbus-jose-jwt.version>
     <ipkcs11wrapper.version>1.0.9</ipkcs11wrapper.version>
     <accp.version>2.5.0</accp.version>
     <!-- 4.37 generates code that falls through the cases of a switch, which -Xlint and -Werror refuse. -->
@@ -398,6 +399,11 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus-jose-jwt.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.protobuf</groupId>

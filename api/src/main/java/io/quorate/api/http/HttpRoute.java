@@ -113,12 +113,22 @@ public final class HttpRoute {
 
     /** A request that posts JSON to the URL. */
     public ClassicHttpRequest post(byte[] json) throws ProxyException {
-        BasicClassicHttpRequest request = new BasicClassicHttpRequest("POST", url);
-        request.setAuthority(new URIAuthority(url.getHost(), url.getPort()));
-        request.setHeader("Host", url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort()));
+        ClassicHttpRequest request = request("POST");
         request.setHeader("Content-Type", "application/json");
         request.setHeader("Content-Length", Integer.toString(json.length));
         request.setEntity(new ByteArrayEntity(json, null));
+        return request;
+    }
+
+    /** A request that gets the URL. */
+    public ClassicHttpRequest get() throws ProxyException {
+        return request("GET");
+    }
+
+    private ClassicHttpRequest request(String method) throws ProxyException {
+        BasicClassicHttpRequest request = new BasicClassicHttpRequest(method, url);
+        request.setAuthority(new URIAuthority(url.getHost(), url.getPort()));
+        request.setHeader("Host", url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort()));
         if (proxy.isPresent() && !needsTls()) {
             request.setAbsoluteRequestUri(true);
             proxy.get().address().authorization().ifPresent(value -> request.setHeader("Proxy-Authorization", value));

@@ -88,7 +88,7 @@ public final class HttpSocket implements AutoCloseable {
         }
     }
 
-    /** Reads the body of the response to a POST. */
+    /** Reads the body of the response to a POST or GET. */
     public byte[] body(ClassicHttpResponse head, int maxBytes) throws IOException {
         try {
             if (MessageSupport.canResponseHaveBody("POST", head)) {

@@ -31,10 +31,38 @@ public final class TokenAnswers {
             Optional<String> person,
 
             @Doc("when its invitation expires, in milliseconds since 1970; absent unless that is still unused")
-            Optional<Long> invitationExpiresMillis) {
-        /** Copies the list. */
+            Optional<Long> invitationExpiresMillis,
+
+            @Doc("the name of the issuer whose JWTs select it; absent if it has a secret")
+            Optional<String> issuer,
+
+            @Doc("what such a JWT must have, each as NAME=VALUE; absent if the token has a secret")
+            Optional<List<String>> claims) {
+        /** Copies the lists. */
         public Token {
             scopes = List.copyOf(scopes);
+            claims = claims.map(List::copyOf);
+        }
+
+        /** A token that has a secret. */
+        public Token(
+                String name,
+                List<String> scopes,
+                long createdMillis,
+                String createdBy,
+                Optional<Long> expiresMillis,
+                Optional<String> person,
+                Optional<Long> invitationExpiresMillis) {
+            this(
+                    name,
+                    scopes,
+                    createdMillis,
+                    createdBy,
+                    expiresMillis,
+                    person,
+                    invitationExpiresMillis,
+                    Optional.empty(),
+                    Optional.empty());
         }
 
         /** When it expires; empty if it never does. */

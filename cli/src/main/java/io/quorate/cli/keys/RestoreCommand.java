@@ -222,8 +222,10 @@ final class RestoreCommand implements Callable<Integer> {
                 .filter(token -> Tokens.files(disabledTokens(backup), token.name()).stream()
                         .anyMatch(file -> exists(file)))
                 .toList();
-        disabled.forEach(token ->
-                LINE.print(terminal, "disabled", token.name() + " (" + String.join(", ", token.scopes()) + ")"));
+        disabled.forEach(token -> LINE.print(
+                terminal,
+                "disabled",
+                token.name() + " (" + String.join(", ", token.scopes()) + ")" + TokenSignIn.described(token)));
         terminal.print("The settings and the files that they name are those of " + archive.time()
                 + ". Repeat any later change, such as a replaced TLS key or a removed webhook.");
         terminal.print(

@@ -82,6 +82,7 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
                 "  quorate token create till --scope write:till --prefix till- --out till.token",
                 "  quorate token create payments --scope call:escrow --prefix order- --out payments.token",
                 "  quorate token create ci --scope submit,vote:org-a/ci --expires 90d --out ci.token",
+                "  quorate token create api --scope append:orders --issuer cluster --subject system:serviceaccount:shop:api",
                 "  quorate token create shop --change --scope append:orders,append:returns",
                 "  quorate token create shop --confirm"
             })
@@ -125,6 +126,21 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
                                     "Use the secret in this file, so that one token works at several of your nodes.")
                     Optional<Path> from,
             @Option(
+                            names = "--issuer",
+                            paramLabel = "NAME",
+                            description =
+                                    "Give the token no secret: JWTs of this issuer in the node's --rpc-issuers-file select it. Needs --subject or --claim.")
+                    Optional<String> issuer,
+            @Option(names = "--subject", paramLabel = "SUBJECT", description = "The exact claim sub of those JWTs.")
+                    Optional<String> subject,
+            @Option(
+                            names = "--claim",
+                            paramLabel = "NAME=VALUE",
+                            description =
+                                    "A claim that those JWTs must have, or a list that must contain the value. A NAME such as /realm_access/roles is nested. May be repeated.")
+                    @Nullable
+                    List<String> givenClaims,
+            @Option(
                             names = "--change",
                             description =
                                     "Change the existing token in place. --scope, --prefix and --expires each replace what it"
@@ -142,6 +158,13 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
         Optional<BlockTime> expiry = expires.map(when -> When.parse("--expires", when, wholeSecondsNow()));
         boolean hasRights = !scopes.isEmpty() || !prefixes.isEmpty() || expiry.isPresent();
         boolean hasSecret = out.isPresent() || from.isPresent();
+        Optional<TokenSignIn> signIn =
+                TokenSignIn.of(issuer, subject, Objects.requireNonNullElse(givenClaims, List.of()));
+        if (signIn.isPresent() && (hasSecret || change || confirm || confirmAll)) {
+            throw OperatorException.usage(
+                    "--issuer is for a new token without a secret: leave out --out, --from, --change and --confirm;"
+                            + " to change a token's claims, revoke it and create it again");
+        }
         if (confirm || confirmAll) {
             if (hasRights || hasSecret || change || confirm == confirmAll || confirm != named.isPresent()) {
                 throw OperatorException.usage("give only NAME --confirm, or only --confirm-all");
@@ -164,9 +187,9 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
         if (scopes.isEmpty()) {
             throw OperatorException.usage("a new token needs --scope, such as --scope read");
         }
-        if (out.isPresent() == from.isPresent()) {
+        if (signIn.isEmpty() && out.isPresent() == from.isPresent()) {
             throw OperatorException.usage(
-                    "give either --out FILE for a new secret, or --from FILE for an existing one");
+                    "give either --out FILE for a new secret, or --from FILE for an existing one, or --issuer NAME for JWTs");
         }
         Optional<Path> newFile = out.filter(file -> !file.toString().equals("-"));
         boolean printsSecret = out.isPresent() && newFile.isEmpty();
@@ -177,13 +200,14 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
         String secret = from.map(TokenFile::read).orElseGet(TokenFile::random);
         Rights rights = rights(name, scopes, client);
         WritingInstance.checkPrefixes(rights, prefixes);
+        ObjectNode parameters = Json.object().put("name", name);
+        signIn.ifPresentOrElse(jwts -> jwts.addTo(parameters), () -> parameters.put("sha256", Tokens.hash(secret)));
         if (rights.writer().isPresent()) {
             new ExistingTokens(client, terminal).requireAbsent(name);
             new WritingInstance(client, rights.writer().get(), terminal).prepare(rights, prefixes);
         }
         // Written first, so that no token exists whose secret is lost.
         newFile.ifPresent(file -> TokenFile.create(file, secret));
-        ObjectNode parameters = Json.object().put("name", name).put("sha256", Tokens.hash(secret));
         scopes.forEach(parameters.putArray("scopes")::add);
         expiry.ifPresent(time -> parameters.put("expiresMillis", time.millis()));
         Token token;
@@ -199,8 +223,10 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
             terminal.messages().show(created);
             terminal.print(secret);
         } else if (!node.printed(token, terminal)) {
-            terminal.show(created + "; its secret is in "
-                    + out.or(() -> from).orElseThrow()
+            terminal.show(created
+                    + out.or(() -> from)
+                            .map(file -> "; its secret is in " + file)
+                            .orElse("")
                     + (out.isPresent() ? ": give that file to the caller, who names it in --rpc-token-file" : ""));
         }
         return 0;
@@ -208,6 +234,7 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
 
     private static String described(Token token, RpcClient client) {
         return "token " + token.name() + " (" + String.join(", ", token.scopes()) + ") at " + client.shown()
+                + TokenSignIn.described(token)
                 + token.expiry().map(time -> ", valid until " + time).orElse("");
     }
 
@@ -319,6 +346,7 @@ public final class TokenCommand implements Callable<Integer>, CommandGroup {
                     token.createdBy(),
                     String.join(",", token.scopes())
                             + sessionOf(token)
+                            + TokenSignIn.described(token)
                             + (disabled.contains(token.name()) ? " (disabled)" : ""));
         }
         if (!disabled.isEmpty()) {

@@ -126,6 +126,29 @@ class BackupCommandsTest {
         tokens("old").create(token, Tokens.hash(name), Optional.empty());
     }
 
+    @Test
+    void aTokenWithAnIssuerIsRestoredWithItsClaimsAndDisabled() throws IOException {
+        Token token = new Token(
+                "api",
+                List.of("read"),
+                0,
+                "operator",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of("cluster"),
+                Optional.of(List.of("sub=api")));
+        tokens("old").create(token, Optional.empty(), Optional.empty());
+        Files.delete(directory.resolve("node.backup"));
+        run(0, "key backup --config DIR/old/node.toml --out DIR/node.backup");
+
+        assertThat(restore(0, "old/passphrase")).contains("disabled  api (read) for JWTs of cluster with sub=api");
+        assertThat(tokens("new").disabled()).containsExactly("api");
+        tokens("new").confirm("api", Optional.empty());
+        assertThat(tokens("new").list()).containsExactly(token);
+        assertThat(tokens("new").disabled()).isEmpty();
+    }
+
     private Tokens tokens(String machine) {
         return Tokens.load(directory.resolve(machine + "/data/tokens"));
     }

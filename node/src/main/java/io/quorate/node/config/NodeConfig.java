@@ -189,6 +189,7 @@ public record NodeConfig(
      * @param hosts accepted host names besides those of the loopback interface
      * @param origins web origins that may call
      * @param connections maximum number of simultaneous connections
+     * @param issuersFile names the identity providers
      */
     public record Rpc(
             InetSocketAddress listen,
@@ -197,7 +198,8 @@ public record NodeConfig(
             boolean isPublic,
             List<String> hosts,
             List<String> origins,
-            int connections) {
+            int connections,
+            Optional<Path> issuersFile) {
         public Rpc {
             hosts = List.copyOf(hosts);
             origins = List.copyOf(origins);
@@ -276,7 +278,8 @@ public record NodeConfig(
                 settings.get(Setting.RPC_PUBLIC),
                 settings.get(Setting.RPC_HOSTS),
                 settings.get(Setting.RPC_ORIGINS),
-                settings.get(Setting.RPC_CONNECTIONS));
+                settings.get(Setting.RPC_CONNECTIONS),
+                settings.find(Setting.RPC_ISSUERS_FILE));
         Metrics metrics =
                 metrics(settings, identity, genesis.filter(Genesis::development).isPresent());
         checkPorts(settings, problems);

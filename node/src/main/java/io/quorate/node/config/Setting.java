@@ -157,6 +157,11 @@ public record Setting<T>(
             flag("rpc-behind-proxy", "Declare that a proxy or tunnel in front of the RPC port provides TLS.");
     static final Setting<Boolean> RPC_PUBLIC =
             flag("rpc-public", "Let callers without a token read, and submit transactions that they have signed.");
+    static final Setting<Path> RPC_ISSUERS_FILE = of(
+            "rpc-issuers-file",
+            "FILE",
+            SettingTypes.PATH,
+            "TOML file with the identity providers whose JWTs may select a token.");
     static final Setting<List<String>> RPC_HOSTS =
             list("rpc-hosts", "NAME[,NAME...]", "Host names allowed in RPC requests, besides those of loopback.");
     static final Setting<List<String>> RPC_ORIGINS =

@@ -6,16 +6,22 @@ import io.quorate.node.errors.OperatorException;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.rpc.access.Tokens;
+import io.quorate.node.rpc.jwt.Issuer;
+import io.quorate.node.rpc.jwt.IssuersFile;
+import io.quorate.node.rpc.jwt.JwtCallers;
 import io.quorate.node.runtime.Node;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.Resource;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The tokens and the certificate of a node's RPC, and the rules that follow from its settings (rpc-access.md, Who may
+ * The tokens, the issuers and the certificate of a node's RPC, and the rules that follow from its settings (rpc-access.md, Who may
  * call).
  */
 final class RpcAccess implements AutoCloseable {
@@ -28,17 +34,26 @@ final class RpcAccess implements AutoCloseable {
     private final String operatorToken;
     private final Tokens tokens;
     private final Optional<TlsFiles> tls;
+    private final Optional<JwtCallers> jwts;
 
-    private RpcAccess(NodeConfig config, String operatorToken) {
+    private RpcAccess(NodeConfig config, String operatorToken, LimitTree limits) {
         this.config = config;
         this.operatorToken = operatorToken;
         this.tokens = tokens(config).withOperator(operatorToken);
         this.tls = certificate(config);
+        this.jwts = issuers(config)
+                .map(issuers -> new JwtCallers(
+                        issuers,
+                        tokens,
+                        Clock.systemUTC(),
+                        limits.rate(Resource.FAILED_JWTS),
+                        System.getenv(),
+                        JwtCallers.FETCH_PAUSE));
     }
 
-    /** @throws OperatorException if the tokens or the certificate cannot be used */
-    static RpcAccess load(NodeConfig config, String operatorToken) {
-        return new RpcAccess(config, operatorToken);
+    /** @throws OperatorException if the tokens, the issuers or the certificate cannot be used */
+    static RpcAccess load(NodeConfig config, String operatorToken, LimitTree limits) {
+        return new RpcAccess(config, operatorToken, limits);
     }
 
     /** @throws OperatorException if the tokens cannot be used */
@@ -49,6 +64,11 @@ final class RpcAccess implements AutoCloseable {
     /** @throws OperatorException if the certificate cannot be used */
     static Optional<TlsFiles> certificate(NodeConfig config) {
         return config.rpc().tls().map(files -> new TlsFiles(files, Clock.systemUTC()));
+    }
+
+    /** @throws OperatorException if the file of issuers cannot be used */
+    static Optional<List<Issuer>> issuers(NodeConfig config) {
+        return config.rpc().issuersFile().map(IssuersFile::read);
     }
 
     String operatorToken() {
@@ -65,7 +85,8 @@ final class RpcAccess implements AutoCloseable {
                 // Behind a proxy, remote callers also arrive from the loopback address, and the proxy may add no
                 // header that shows it. Loopback callers are then not trusted.
                 config.genesis().development() && !rpc.behindProxy(),
-                tls);
+                tls,
+                jwts);
     }
 
     private boolean isLocalDevelopment() {
@@ -92,8 +113,9 @@ final class RpcAccess implements AutoCloseable {
         }
     }
 
-    /** Follows the certificate's files, and shows its state in the node's metrics. */
-    void watchCertificate(Node node) {
+    /** Follows the certificate's files, and shows its state and that of the issuers in the node's metrics. */
+    void watch(Node node) {
+        jwts.ifPresent(callers -> node.reportHeadroom(() -> List.of(callers.headroom())));
         tls.ifPresent(files -> {
             node.reportCertificate(files::status);
             files.watch();
@@ -103,5 +125,6 @@ final class RpcAccess implements AutoCloseable {
     @Override
     public void close() {
         tls.ifPresent(TlsFiles::close);
+        jwts.ifPresent(JwtCallers::close);
     }
 }

@@ -81,7 +81,7 @@ public final class Servers implements AutoCloseable {
             Node node = startNode(config, keys, plugins);
             opened.push(node);
             StartupLog.writeOmissions(config, PeerIds.of(node.keys().node().publicKey()));
-            RpcAccess access = RpcAccess.load(config, operatorToken);
+            RpcAccess access = RpcAccess.load(config, operatorToken, node.limits());
             opened.push(access);
             RpcConfig settings = settings(config).withAccess(access.rules());
             // Before the port answers, so that a waiting command never meets the new node with the old token.
@@ -91,7 +91,7 @@ public final class Servers implements AutoCloseable {
             if (settings.bind().getPort() == 0) {
                 access.publishOperatorToken(rpc.address().getPort());
             }
-            access.watchCertificate(node);
+            access.watch(node);
             LOG.info(
                     "serving RPC on {}{}",
                     url(config.rpc().tls().isPresent() ? "https" : "http", rpc.address()),

@@ -42,6 +42,7 @@ public final class StartChecks {
             checks.add(() -> RpcAccess.tokens(config));
         }
         checks.add(() -> RpcAccess.certificate(config).ifPresent(TlsFiles::close));
+        checks.add(() -> RpcAccess.issuers(config));
         plugins.forEach(plugin -> checks.add(() -> plugin.checkStart(config)));
         return checks;
     }

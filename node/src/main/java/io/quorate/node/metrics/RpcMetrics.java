@@ -47,7 +47,7 @@ public final class RpcMetrics {
         refusedTokens = new LabelledCounter(
                         registry,
                         "rpc.refused.tokens",
-                        "Requests answered with status 401, because the token was missing, unknown, expired or disabled",
+                        "Requests answered with status 401, because the token was missing, unknown, expired or disabled, or a JWT was refused",
                         List.of("reason"),
                         MAX_ERROR_SERIES)
                 .startingAtZero("missing", "unknown", "expired");

@@ -4,6 +4,7 @@ import io.quorate.network.http.HttpLimits;
 import io.quorate.node.config.Settings;
 import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.rpc.access.Tokens;
+import io.quorate.node.rpc.jwt.JwtCallers;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collections;
@@ -118,6 +119,7 @@ public record RpcConfig(
      * @param isPublic whether callers without a token may read and submit
      * @param trustsLocal whether callers on this machine may do everything without a token; only for development chains
      * @param tls supplies the certificate for each new connection, if the node serves TLS
+     * @param jwts checks the JWTs of callers, if the node has issuers
      */
     public record Access(
             Set<String> hosts,
@@ -125,7 +127,19 @@ public record RpcConfig(
             Tokens tokens,
             boolean isPublic,
             boolean trustsLocal,
-            Optional<TlsFiles> tls) {
+            Optional<TlsFiles> tls,
+            Optional<JwtCallers> jwts) {
+        /** Rules without issuers. */
+        public Access(
+                Set<String> hosts,
+                Set<String> origins,
+                Tokens tokens,
+                boolean isPublic,
+                boolean trustsLocal,
+                Optional<TlsFiles> tls) {
+            this(hosts, origins, tokens, isPublic, trustsLocal, tls, Optional.empty());
+        }
+
         /** Copies the sets. */
         public Access {
             hosts = Collections.unmodifiableSet(new HashSet<>(hosts));
@@ -139,12 +153,12 @@ public record RpcConfig(
 
         /** A copy that also allows these host names and origins. */
         public Access allowing(Set<String> otherHosts, Set<String> otherOrigins) {
-            return new Access(otherHosts, otherOrigins, tokens, isPublic, trustsLocal, tls);
+            return new Access(otherHosts, otherOrigins, tokens, isPublic, trustsLocal, tls, jwts);
         }
 
         /** A copy that lets callers without a token read and submit. */
         public Access asPublic() {
-            return new Access(hosts, origins, tokens, true, trustsLocal, tls);
+            return new Access(hosts, origins, tokens, true, trustsLocal, tls, jwts);
         }
     }
 }

@@ -88,7 +88,7 @@ public final class RpcHarness implements AutoCloseable {
     private Map<String, RpcMethod> described(RpcConfig config, InstanceKeys keys) {
         List<RpcMethod> all = new ArrayList<>(
                 MethodsFixture.methods(node, keys, new Workers(1, 1, new LimitTree(Clocks.system())), config));
-        all.addAll(RpcFunctions.of(new TokenMethods(config.access().tokens(), name -> name, node.clock()))
+        all.addAll(RpcFunctions.of(new TokenMethods(config.access().tokens(), List.of(), name -> name, node.clock()))
                 .toList());
         return Discovery.withDiscovery(all, "test").stream()
                 .collect(Collectors.toMap(RpcMethod::name, Function.identity()));

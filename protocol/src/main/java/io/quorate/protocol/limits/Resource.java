@@ -131,6 +131,8 @@ public enum Resource {
     INLINE_VOTES(Limit.of(MEMBER, 640).perSecond(ofMillis(200), ofMillis(200))),
     /** Other signatures that are verified there. Few, because votes come first. */
     INLINE_SIGNATURES(Limit.of(MEMBERS, 1_000).perSecond(ofMillis(150), ofMillis(150))),
+    /** JWTs that were checked and gave no access. Callers over the share are told to retry. */
+    FAILED_JWTS(Limit.of(PUBLIC, 100).perSecond(ofSeconds(8), ofSeconds(4))),
     /** What the public adds to the chain through this node, as peers and as callers together: 11 GB a day. */
     TRANSACTION_BYTES(Limit.of(PUBLIC, 128 << 10).perSecond(ofSeconds(16), ofSeconds(200)));
 

@@ -35,10 +35,19 @@ record TokenDirectory(Path path) {
 
     record Stored(
             @Doc("the token") Token token,
-            @Doc("the hash of its secret") String sha256) {
+
+            @Doc("the hash of its secret; absent if it names an issuer")
+            Optional<String> sha256) {
+        /** What the token is looked up by. For one without a secret, this is nothing that a hash could be. */
+        String key() {
+            return sha256.orElse("jwt:" + token.name());
+        }
+
         private boolean isLimited() {
             Rights rights = new Rights(Optional.empty(), new HashSet<>(token.scopes()));
-            return rights.isLimitedToLogs() || rights.namesPrivateLog();
+            return rights.isLimitedToLogs()
+                    || rights.namesPrivateLog()
+                    || token.issuer().isPresent();
         }
 
         /** The token of a file {@code NAME.json}, which may read everything. */
@@ -56,7 +65,9 @@ record TokenDirectory(Path path) {
                             token.createdBy(),
                             token.expiresMillis(),
                             token.person(),
-                            token.invitationExpiresMillis()),
+                            token.invitationExpiresMillis(),
+                            token.issuer(),
+                            token.claims()),
                     sha256);
         }
     }

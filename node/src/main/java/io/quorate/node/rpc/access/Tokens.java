@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The tokens that a node accepts. A change holds as soon as its method returns. Thread-safe; only the methods that
@@ -28,6 +31,8 @@ import java.util.regex.Pattern;
  * <p>An expired token is kept until it is revoked, so that its holder learns why it is refused.
  *
  * <p>A token from a backup may have been revoked since, so it is disabled until the operator confirms it.
+ *
+ * <p>A token that names an issuer has no secret. A JWT of that issuer with its claims selects it.
  *
  * <p>A session begins as an invitation: a token whose secret gives no rights, and can be exchanged once for one that
  * does.
@@ -45,7 +50,8 @@ public final class Tokens {
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
 
     private final Optional<TokenDirectory> directory;
-    private final Map<String, Entry> byHash = new ConcurrentHashMap<>();
+    private final Map<String, Entry> byKey = new ConcurrentHashMap<>();
+    private final AtomicLong revision = new AtomicLong();
 
     /** Why a token is no longer valid. */
     public sealed interface Invalid {
@@ -104,12 +110,16 @@ public final class Tokens {
 
     /** A token that the node has or had. Open connections keep it, and so see each change. */
     public static final class Entry {
+        private final Optional<String> sha256;
+        private final List<ClaimRule> claims;
         private volatile Token token;
         private volatile Rights rights;
         private volatile boolean disabled;
         private volatile boolean revoked;
 
-        private Entry(Token token) {
+        private Entry(Token token, Optional<String> sha256) {
+            this.sha256 = sha256;
+            this.claims = token.claims().map(ClaimRule::parse).orElse(List.of());
             this.token = token;
             this.rights = rightsOf(token);
         }
@@ -188,31 +198,33 @@ public final class Tokens {
     }
 
     private Entry add(TokenDirectory.Stored stored) {
-        checkNew(stored.token(), stored.sha256());
-        Entry entry = new Entry(stored.token());
-        byHash.put(stored.sha256(), entry);
+        checkNew(stored);
+        Entry entry = new Entry(stored.token(), stored.sha256());
+        byKey.put(stored.key(), entry);
         return entry;
     }
 
     /** A restore into a base path in use can bring back a token whose name or secret another one has by now. That one counts. */
     private void addDisabled(TokenDirectory.Stored stored) {
-        if (hashOf(stored.token().name()).isEmpty() && !byHash.containsKey(stored.sha256())) {
+        if (keyOf(stored.token().name()).isEmpty() && !byKey.containsKey(stored.key())) {
             add(stored).disabled = true;
         }
     }
 
     /** Adds the operator's token, which is not stored, and returns this. */
     public Tokens withOperator(String secret) {
-        byHash.put(
+        byKey.put(
                 hash(secret),
-                new Entry(new Token(
-                        OPERATOR,
-                        List.of(Scope.ADMIN.label()),
-                        0,
-                        OPERATOR,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty())));
+                new Entry(
+                        new Token(
+                                OPERATOR,
+                                List.of(Scope.ADMIN.label()),
+                                0,
+                                OPERATOR,
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty()),
+                        Optional.of(hash(secret))));
         return this;
     }
 
@@ -223,7 +235,23 @@ public final class Tokens {
 
     /** The token with this secret, which may have expired. The secret of an invitation finds none. */
     public Optional<Entry> find(String secret) {
-        return Optional.ofNullable(byHash.get(hash(secret))).filter(entry -> !entry.isInvitation());
+        return Optional.ofNullable(byKey.get(hash(secret))).filter(entry -> !entry.isInvitation());
+    }
+
+    /** The tokens, valid or not, whose claims a verified JWT of this issuer has. */
+    public List<Entry> selectedBy(String issuer, JsonNode claims) {
+        return ofIssuer(issuer)
+                .filter(entry -> entry.claims.stream().allMatch(rule -> rule.matches(claims)))
+                .toList();
+    }
+
+    private Stream<Entry> ofIssuer(String issuer) {
+        return byKey.values().stream().filter(entry -> entry.token.issuer().equals(Optional.of(issuer)));
+    }
+
+    /** A number that changes after each change of what {@link #selectedBy} returns. */
+    public long revision() {
+        return revision.get();
     }
 
     /**
@@ -233,7 +261,7 @@ public final class Tokens {
      * @return empty if there is no such invitation, or it has expired
      */
     public synchronized Optional<Token> redeem(String invitation, String secret, Instant now) throws IOException {
-        Entry invited = byHash.get(hash(invitation));
+        Entry invited = byKey.get(hash(invitation));
         if (invited == null
                 || invited.disabled
                 || now.toEpochMilli() >= invited.token.invitationExpiresMillis().orElse(Long.MIN_VALUE)) {
@@ -249,16 +277,16 @@ public final class Tokens {
                 old.person(),
                 Optional.empty());
         if (directory.isPresent()) {
-            directory.get().replace(new TokenDirectory.Stored(session, hash(secret)));
+            directory.get().replace(new TokenDirectory.Stored(session, Optional.of(hash(secret))));
         }
-        byHash.remove(hash(invitation));
-        byHash.put(hash(secret), new Entry(session));
+        byKey.remove(hash(invitation));
+        byKey.put(hash(secret), new Entry(session, Optional.of(hash(secret))));
         return Optional.of(session);
     }
 
     /** All tokens but the operator's, by name. */
     public List<Token> list() {
-        return byHash.values().stream()
+        return byKey.values().stream()
                 .map(entry -> entry.token)
                 .filter(token -> !token.name().equals(OPERATOR))
                 .sorted(Comparator.comparing(Token::name))
@@ -267,7 +295,7 @@ public final class Tokens {
 
     /** The names of the tokens that wait for their confirmation, in order. */
     public List<String> disabled() {
-        return byHash.values().stream()
+        return byKey.values().stream()
                 .filter(entry -> entry.disabled)
                 .map(Entry::name)
                 .sorted()
@@ -280,7 +308,7 @@ public final class Tokens {
      */
     public List<Headroom> headroom(Instant now) {
         List<Token> all = list();
-        long unconfirmed = byHash.values().stream()
+        long unconfirmed = byKey.values().stream()
                 .filter(entry -> entry.disabled && !entry.token.isExpiredAt(now))
                 .count();
         List<Lifetime> running = all.stream()
@@ -344,14 +372,28 @@ public final class Tokens {
      * @throws IllegalArgumentException if the token is invalid, is not new, is one too many, or would outlive its
      *     creator
      */
-    public synchronized void create(Token token, String sha256, Optional<Entry> creator) throws IOException {
+    public void create(Token token, String sha256, Optional<Entry> creator) throws IOException {
+        create(token, Optional.of(sha256), creator);
+    }
+
+    /** The same for any token. One that names an issuer has no hash. */
+    public synchronized void create(Token token, Optional<String> sha256, Optional<Entry> creator) throws IOException {
         creator.ifPresent(entry -> checkCreator(entry, token));
-        checkNew(token, sha256);
-        Entry entry = new Entry(token);
+        TokenDirectory.Stored stored = new TokenDirectory.Stored(token, sha256);
+        checkNew(stored);
+        Entry entry = new Entry(token, sha256);
+        token.issuer().stream()
+                .flatMap(this::ofIssuer)
+                .forEach(other -> require(
+                        !other.claims.containsAll(entry.claims) && !entry.claims.containsAll(other.claims),
+                        "token \"" + other.name()
+                                + "\" matches the same JWTs, and a JWT that matches two tokens is refused:"
+                                + " change or revoke that token, or name other claims"));
         if (directory.isPresent()) {
-            directory.get().write(new TokenDirectory.Stored(token, sha256));
+            directory.get().write(stored);
         }
-        byHash.put(sha256, entry);
+        byKey.put(stored.key(), entry);
+        revision.incrementAndGet();
     }
 
     /**
@@ -365,11 +407,10 @@ public final class Tokens {
             throws IOException {
         Optional<Token> changed = preview(name, change, editor, now);
         if (changed.isPresent()) {
-            String sha256 = hashOf(name).orElseThrow();
             Entry entry = named(name).orElseThrow();
             if (directory.isPresent()) {
                 (entry.disabled ? directory.get().disabled() : directory.get())
-                        .replace(new TokenDirectory.Stored(changed.get(), sha256));
+                        .replace(new TokenDirectory.Stored(changed.get(), entry.sha256));
             }
             entry.rights = entry.rightsOf(changed.get());
             entry.token = changed.get();
@@ -397,7 +438,9 @@ public final class Tokens {
                     isNamed ? old.createdBy() : old.createdBy() + "," + editorName,
                     change.expiresMillis().or(old::expiresMillis),
                     Optional.empty(),
-                    Optional.empty());
+                    Optional.empty(),
+                    old.issuer(),
+                    old.claims());
             var _ = entry.rightsOf(token);
             checkExpiry(token, now);
             editor.ifPresent(caller -> checkCreator(caller, token));
@@ -427,7 +470,7 @@ public final class Tokens {
     }
 
     private Optional<Entry> named(String name) {
-        return hashOf(name).filter(any -> !name.equals(OPERATOR)).map(byHash::get);
+        return keyOf(name).filter(any -> !name.equals(OPERATOR)).map(byKey::get);
     }
 
     /**
@@ -444,16 +487,23 @@ public final class Tokens {
                                 + limit + " or earlier"));
     }
 
-    private void checkNew(Token token, String sha256) {
+    private void checkNew(TokenDirectory.Stored stored) {
+        Token token = stored.token();
         require(
                 NAME.matcher(token.name()).matches(),
                 "a token's name has up to 64 lower-case letters, digits, '.', '_' and '-', and begins with a letter or"
                         + " digit");
         require(!token.name().equals(OPERATOR), "the name \"operator\" is reserved: choose another");
-        require(HASH.matcher(sha256).matches(), "a hash has 64 lower-case hexadecimal digits");
-        require(hashOf(token.name()).isEmpty(), exists(token.name()));
-        require(!byHash.containsKey(sha256), "another token has this secret: use a new one");
-        require(byHash.size() <= MAX_TOKENS, "this node has too many tokens: revoke one");
+        require(
+                token.issuer().isPresent() == stored.sha256().isEmpty()
+                        && token.issuer().isPresent() == token.claims().isPresent(),
+                "a token has either the hash of a secret, or an issuer and claims");
+        require(
+                stored.sha256().stream().allMatch(HASH.asMatchPredicate()),
+                "a hash has 64 lower-case hexadecimal digits");
+        require(keyOf(token.name()).isEmpty(), exists(token.name()));
+        require(!byKey.containsKey(stored.key()), "another token has this secret: use a new one");
+        require(byKey.size() <= MAX_TOKENS, "this node has too many tokens: revoke one");
     }
 
     /** Why a new token cannot have the name of another. */
@@ -476,8 +526,9 @@ public final class Tokens {
      */
     public synchronized Optional<Token> revoke(String name) throws IOException {
         Optional<Entry> entry =
-                hashOf(name).filter(any -> !name.equals(OPERATOR)).map(byHash::remove);
+                keyOf(name).filter(any -> !name.equals(OPERATOR)).map(byKey::remove);
         entry.ifPresent(Entry::revoke);
+        revision.incrementAndGet();
         if (entry.isPresent() && directory.isPresent()) {
             directory.get().disabled().delete(name);
             directory.get().delete(name);
@@ -485,8 +536,8 @@ public final class Tokens {
         return entry.map(revoked -> revoked.token);
     }
 
-    private Optional<String> hashOf(String name) {
-        return byHash.entrySet().stream()
+    private Optional<String> keyOf(String name) {
+        return byKey.entrySet().stream()
                 .filter(each -> each.getValue().token.name().equals(name))
                 .map(Map.Entry::getKey)
                 .findAny();

@@ -12,6 +12,8 @@ import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.access.Tokens;
+import io.quorate.node.rpc.jwt.JwtCallers;
+import io.quorate.node.rpc.jwt.JwtVerdict;
 import io.quorate.protocol.limits.ResourceScope;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -30,6 +32,10 @@ final class AccessPolicy {
     private static final String ANY = "*";
     private static final String SCHEME = "Bearer ";
     private static final String BEARER = "bearer.";
+    private static final JwtVerdict NO_ISSUERS = new JwtVerdict.Denied(
+            "jwt_issuer",
+            "invalid token: this node accepts no JWT, because it has no --rpc-issuers-file",
+            Optional.empty());
 
     private final RpcConfig.Access access;
     private final HostNames hosts;
@@ -57,8 +63,12 @@ final class AccessPolicy {
         return Optional.empty();
     }
 
-    /** An authenticated caller, or one that needs no token. */
-    record Identity(Rights rights, Optional<Tokens.Entry> token) {}
+    /** An authenticated caller, or one that needs no token. It has a JWT if that has selected its token. */
+    record Identity(Rights rights, Optional<Tokens.Entry> token, Optional<JwtVerdict.Selects> jwt) {
+        Identity(Rights rights) {
+            this(rights, Optional.empty(), Optional.empty());
+        }
+    }
 
     /**
      * Identifies the caller; empty if it may not call.
@@ -69,34 +79,79 @@ final class AccessPolicy {
      */
     Optional<Identity> identify(HttpHead head) {
         List<String> sent = secrets(head);
-        Optional<Tokens.Entry> token = (sent.isEmpty() ? session(head) : known(sent))
+        Optional<Tokens.Entry> known = sent.isEmpty() ? session(head) : known(sent);
+        Optional<JwtVerdict.Selects> jwt =
+                known.isEmpty() && verdict(head, sent).orElse(null) instanceof JwtVerdict.Selects valid
+                        ? Optional.of(valid)
+                        : Optional.empty();
+        Optional<Tokens.Entry> token = known.or(() -> jwt.map(JwtVerdict.Selects::token))
                 .filter(entry -> whyInvalid(entry).isEmpty());
         if (token.isPresent()) {
-            return Optional.of(new Identity(token.get().rights(), token));
+            return Optional.of(new Identity(token.get().rights(), token, jwt));
         }
         if (access.trustsLocal() && isLocal(head)) {
-            return Optional.of(new Identity(Rights.DEVELOPER, token));
+            return Optional.of(new Identity(Rights.DEVELOPER));
         }
-        return access.isPublic() && sent.isEmpty() ? Optional.of(new Identity(Rights.PUBLIC, token)) : Optional.empty();
+        return access.isPublic() && sent.isEmpty() ? Optional.of(new Identity(Rights.PUBLIC)) : Optional.empty();
     }
 
     /** The response to a caller that {@link #identify} does not know. Counts the refusal. */
     HttpAnswer unauthorized(HttpHead head) {
         List<String> sent = secrets(head);
-        Optional<Tokens.Invalid> invalid = known(sent).flatMap(this::whyInvalid);
-        metrics.refusedToken(
-                sent.isEmpty() ? "missing" : invalid.map(Tokens.Invalid::label).orElse("unknown"));
-        String reason = sent.isEmpty()
-                ? "a bearer token is required: the node's operator creates one with quorate token create"
-                : invalid.map(Tokens.Invalid::withAdvice)
-                        .orElse("invalid token: it is revoked, or of another node, or an operator token from before a"
-                                + " restart");
-        return HttpAnswer.text(HttpResponseStatus.UNAUTHORIZED, reason).with("WWW-Authenticate", "Bearer");
+        if (sent.isEmpty()) {
+            return deny(
+                    "missing", "a bearer token is required: the node's operator creates one with quorate token create");
+        }
+        Optional<Tokens.Entry> known = known(sent);
+        if (known.isPresent()) {
+            return deny(known.get());
+        }
+        return switch (verdict(head, sent).orElse(null)) {
+            case JwtVerdict.Selects valid -> deny(valid.token());
+            case JwtVerdict.Denied denied -> deny(denied.reason(), denied.text());
+            case JwtVerdict.Postponed postponed -> retry(postponed.text());
+            case null ->
+                deny(
+                        "unknown",
+                        "invalid token: it is revoked, or of another node, or an operator token from before a restart");
+        };
     }
 
-    /** Why a token is no longer valid; empty if it is. */
-    Optional<Tokens.Invalid> whyInvalid(Tokens.Entry token) {
+    private HttpAnswer deny(Tokens.Entry token) {
+        return whyInvalid(token)
+                .map(invalid -> deny(invalid.label(), invalid.withAdvice()))
+                .orElseGet(() -> retry("the token has just become valid: retry"));
+    }
+
+    private HttpAnswer deny(String reason, String text) {
+        metrics.refusedToken(reason);
+        return HttpAnswer.text(HttpResponseStatus.UNAUTHORIZED, text).with("WWW-Authenticate", "Bearer");
+    }
+
+    private static HttpAnswer retry(String text) {
+        return HttpAnswer.text(HttpResponseStatus.SERVICE_UNAVAILABLE, text).with("Retry-After", "1");
+    }
+
+    /** Empty if the caller has not sent exactly one JWT. */
+    private Optional<JwtVerdict> verdict(HttpHead head, List<String> sent) {
+        if (sent.size() != 1 || !JwtCallers.looksLikeJwt(sent.getFirst())) {
+            return Optional.empty();
+        }
+        return Optional.of(access.jwts()
+                .map(jwts -> jwts.verdict(sent.getFirst(), head.client().publicScope()))
+                .orElse(NO_ISSUERS));
+    }
+
+    private Optional<Tokens.Invalid> whyInvalid(Tokens.Entry token) {
         return token.whyInvalid(clock.instant());
+    }
+
+    /** Why the token or the JWT of a caller is no longer valid; empty if both are. */
+    Optional<String> whyEnded(Identity caller) {
+        return caller.token()
+                .flatMap(this::whyInvalid)
+                .map(Tokens.Invalid::text)
+                .or(() -> caller.jwt().flatMap(jwt -> jwt.whyEnded(clock.instant())));
     }
 
     /** The session whose cookie the node's own page has sent. It may have expired. */

@@ -9,7 +9,6 @@ import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.access.Rights;
-import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.rpc.feed.Feed;
 import io.quorate.node.rpc.feed.Subscriber;
 import io.quorate.protocol.limits.Lease;
@@ -32,7 +31,7 @@ record CallSocket(
         Rights rights,
         Optional<RpcError> refusal,
         JsonStyle style,
-        Supplier<Optional<Tokens.Invalid>> tokenProblem,
+        Supplier<Optional<String>> tokenProblem,
         SocketLimits limits,
         Drain drain)
         implements SocketService {
@@ -48,7 +47,7 @@ record CallSocket(
     public Optional<WebSocketCloseStatus> denial() {
         return tokenProblem
                 .get()
-                .map(why -> new WebSocketCloseStatus(WebSocketCloseStatus.POLICY_VIOLATION.code(), why.text()));
+                .map(why -> new WebSocketCloseStatus(WebSocketCloseStatus.POLICY_VIOLATION.code(), why));
     }
 
     @Override

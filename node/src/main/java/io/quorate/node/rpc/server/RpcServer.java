@@ -28,6 +28,7 @@ import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.rpc.feed.Feed;
+import io.quorate.node.rpc.jwt.JwtCallers;
 import io.quorate.node.rpc.methods.CallerNames;
 import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.methods.Methods;
@@ -88,7 +89,14 @@ public final class RpcServer implements AutoCloseable {
         CallerNames names = new CallerNames(node, keys.operator().publicKey());
         List<RpcMethod> all = Stream.concat(
                         methods.stream(),
-                        RpcFunctions.of(new TokenMethods(config.access().tokens(), names::complete, clocks.wall())))
+                        RpcFunctions.of(new TokenMethods(
+                                config.access().tokens(),
+                                config.access()
+                                        .jwts()
+                                        .map(JwtCallers::issuerNames)
+                                        .orElse(List.of()),
+                                names::complete,
+                                clocks.wall())))
                 .toList();
         JsonRpc rpc = new JsonRpc(
                 node.rpcMetrics(),
@@ -259,7 +267,7 @@ public final class RpcServer implements AutoCloseable {
                             caller.rights(),
                             CallerChain.refusal(head, genesis),
                             CallerForm.style(head),
-                            () -> caller.token().flatMap(access::whyInvalid),
+                            () -> access.whyEnded(caller),
                             config.http().sockets(),
                             drain));
         }

@@ -30,9 +30,10 @@ import org.slf4j.LoggerFactory;
  * The methods {@code token.*} and {@code session.get}. The caller chooses the secret and sends only its hash, so no
  * response holds a secret.
  *
+ * @param issuers the names of the node's issuers
  * @param fullName completes the name of an instance or a person
  */
-public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, InstantSource clock) {
+public record TokenMethods(Tokens tokens, List<String> issuers, UnaryOperator<String> fullName, InstantSource clock) {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.rpc");
 
     /** The end of the year 9999. */
@@ -52,7 +53,7 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
     Token create(
             @Doc("a name for the token") @Values(min = 1, max = 64) String name,
             @Doc(
-                            "the SHA-256 hash, in hexadecimal, of a secret text with 256 random bits; required for a new token, and"
+                            "the SHA-256 hash, in hexadecimal, of a secret text with 256 random bits; required for a new token without an issuer, and"
                                     + " refused otherwise")
                     @Values(min = 64, max = 64)
                     Optional<String> sha256,
@@ -72,6 +73,13 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
             @Doc("enables the token of this name, which was restored from a backup; takes no other parameter")
                     @Values(fallback = "false")
                     boolean confirm,
+            @Doc("for a new token, in place of sha256: the name of the node's issuer whose JWTs select it")
+                    @Values(min = 1, max = 32)
+                    Optional<String> issuer,
+            @Doc(
+                            "with issuer: what such a JWT must have, each as NAME=VALUE, such as sub=shop; a NAME that begins with / is a JSON pointer")
+                    @Values(min = 1, max = 16)
+                    Optional<List<String>> claims,
             Arguments call)
             throws RpcException {
         Optional<List<String>> completed = scopes.map(all -> all.stream()
@@ -81,6 +89,12 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
                 .toList());
         if (dryRun && !change) {
             throw Arguments.invalid("dryRun", "requires \"change\"");
+        }
+        if (issuer.isPresent() != claims.isPresent()) {
+            throw Arguments.invalid("issuer", "and \"claims\" must be given together");
+        }
+        if (issuer.isPresent() && (change || confirm || sha256.isPresent())) {
+            throw Arguments.invalid("issuer", "is only for a new token without \"sha256\"");
         }
         if (confirm) {
             if (change || sha256.isPresent() || scopes.isPresent() || expiresMillis.isPresent()) {
@@ -94,7 +108,15 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
             }
             return change(name, new Tokens.Change(completed, expiresMillis), dryRun, call);
         }
-        String hash = sha256.orElseThrow(() -> Arguments.invalid("sha256", "is required"));
+        if (sha256.isEmpty() && issuer.isEmpty()) {
+            throw Arguments.invalid("sha256", "is required");
+        }
+        if (issuer.isPresent() && !issuers.contains(issuer.get())) {
+            throw Arguments.invalid(
+                    "issuer",
+                    "names none of this node's issuers " + issuers
+                            + ": add it to the node's --rpc-issuers-file, and restart the node");
+        }
         Token token = new Token(
                 name,
                 completed.orElseThrow(() -> Arguments.invalid("scopes", "is required")),
@@ -102,8 +124,10 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
                 callerOf(call),
                 expiresMillis,
                 Optional.empty(),
-                Optional.empty());
-        return add(token, hash, call);
+                Optional.empty(),
+                issuer,
+                claims);
+        return add(token, sha256, call);
     }
 
     private Token change(String name, Tokens.Change change, boolean dryRun, Arguments call) throws RpcException {
@@ -153,7 +177,7 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
                 Optional.of(expiresMillis),
                 Optional.of(fullName.apply(person)),
                 Optional.of(Math.min(expiresMillis, now + INVITATION_LIFETIME.toMillis())));
-        return add(token, sha256, call);
+        return add(token, Optional.of(sha256), call);
     }
 
     @RpcFunction(value = "session.get", scope = Scope.READ, forLogTokens = true)
@@ -163,7 +187,7 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
         return new Session(token.filter(own -> own.person().isPresent()), token.map(Token::scopes));
     }
 
-    private Token add(Token token, String sha256, Arguments call) throws RpcException {
+    private Token add(Token token, Optional<String> sha256, Arguments call) throws RpcException {
         Token added = store(() -> {
             Tokens.checkExpiry(token, Instant.ofEpochMilli(token.createdMillis()));
             tokens.create(token, sha256, call.caller().rights().token());
@@ -191,11 +215,15 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
 
     private static void log(Token token, String what, Arguments call) {
         LOG.info(
-                "token {} {} by {}, with the scopes {}{}",
+                "token {} {} by {}, with the scopes {}{}{}",
                 token.name(),
                 what,
                 callerOf(call),
                 token.scopes(),
+                token.issuer()
+                        .map(name -> ", for JWTs of " + name + " with "
+                                + token.claims().orElseThrow())
+                        .orElse(""),
                 token.expiry().map(time -> ", valid until " + time).orElse(""));
     }
 

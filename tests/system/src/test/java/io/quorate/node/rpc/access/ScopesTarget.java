@@ -36,7 +36,7 @@ public record ScopesTarget(Path scratch) implements FuzzTarget {
         require(rights.get().has(Scope.ADMIN) == scopes.contains("admin"), "no other scope makes an administrator");
         Token token = new Token("t", scopes, 0, Tokens.OPERATOR, Optional.empty(), Optional.empty(), Optional.empty());
         TokenDirectory directory = new TokenDirectory(scratch);
-        directory.replace(new TokenDirectory.Stored(token, Tokens.hash("secret")));
+        directory.replace(new TokenDirectory.Stored(token, Optional.of(Tokens.hash("secret"))));
         directory.forEach(stored -> require(stored.token().equals(token), "a restart changes no token"));
         return true;
     }

@@ -149,6 +149,21 @@ class BackupCommandsTest {
         assertThat(tokens("new").disabled()).isEmpty();
     }
 
+    @Test
+    void aBackupHasTheFileOfIssuersAndNotTheAccessLog() throws IOException {
+        Files.writeString(Files.createDirectory(directory.resolve("old/access")).resolve("access.log"), "{}");
+        Files.writeString(directory.resolve("old/issuers.toml"), "# none yet");
+        Path settings = directory.resolve("old/node.toml");
+        Files.writeString(
+                settings, "access-log = 'access'\nrpc-issuers-file = 'issuers.toml'\n" + Files.readString(settings));
+        Files.delete(directory.resolve("node.backup"));
+        run(0, "key backup --config DIR/old/node.toml --out DIR/node.backup");
+        restore(0, "old/passphrase");
+
+        assertThat(directory.resolve("new/issuers.toml")).hasContent("# none yet");
+        assertThat(directory.resolve("new/access")).doesNotExist();
+    }
+
     private Tokens tokens(String machine) {
         return Tokens.load(directory.resolve(machine + "/data/tokens"));
     }

@@ -1,5 +1,6 @@
 package io.quorate.network.transport;
 
+import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.util.Arrays;
 
@@ -29,6 +30,20 @@ public record AddressRange(String text) implements Comparable<AddressRange> {
     private static AddressRange prefix(InetAddress address, int ip4Bytes, int ip6Bytes) {
         byte[] bytes = address.getAddress();
         return new AddressRange(Arrays.toString(Arrays.copyOf(bytes, bytes.length == 4 ? ip4Bytes : ip6Bytes)));
+    }
+
+    /** A host's range in the usual notation, such as {@code 192.0.2.7} or {@code 2001:db8::/64}. */
+    public String shown() {
+        if (!text.startsWith("[")) {
+            return text;
+        }
+        String[] numbers = text.substring(1, text.length() - 1).split(", ", -1);
+        boolean isIp4 = numbers.length == 4;
+        byte[] bytes = new byte[isIp4 ? 4 : 16];
+        for (int i = 0; i < numbers.length; i++) {
+            bytes[i] = Byte.parseByte(numbers[i]);
+        }
+        return NetUtil.bytesToIpAddress(bytes) + (isIp4 ? "" : "/64");
     }
 
     @Override

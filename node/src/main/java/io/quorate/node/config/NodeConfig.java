@@ -190,6 +190,7 @@ public record NodeConfig(
      * @param origins web origins that may call
      * @param connections maximum number of simultaneous connections
      * @param issuersFile names the identity providers
+     * @param accessLog the directory of the access log
      */
     public record Rpc(
             InetSocketAddress listen,
@@ -199,7 +200,8 @@ public record NodeConfig(
             List<String> hosts,
             List<String> origins,
             int connections,
-            Optional<Path> issuersFile) {
+            Optional<Path> issuersFile,
+            Optional<Path> accessLog) {
         public Rpc {
             hosts = List.copyOf(hosts);
             origins = List.copyOf(origins);
@@ -279,7 +281,8 @@ public record NodeConfig(
                 settings.get(Setting.RPC_HOSTS),
                 settings.get(Setting.RPC_ORIGINS),
                 settings.get(Setting.RPC_CONNECTIONS),
-                settings.find(Setting.RPC_ISSUERS_FILE));
+                settings.find(Setting.RPC_ISSUERS_FILE),
+                settings.find(Setting.ACCESS_LOG));
         Metrics metrics =
                 metrics(settings, identity, genesis.filter(Genesis::development).isPresent());
         checkPorts(settings, problems);

@@ -168,6 +168,11 @@ public record Setting<T>(
             list("rpc-origins", "ORIGIN[,ORIGIN...]", "Allowed CORS origins, such as https://example.org.");
     static final Setting<Integer> RPC_CONNECTIONS =
             of("rpc-connections", "N", SettingTypes.COUNT, "1000", "Maximum number of concurrent RPC connections.");
+    static final Setting<Path> ACCESS_LOG = of(
+            "access-log",
+            "DIR",
+            SettingTypes.PATH,
+            "Write a line for each RPC call and refusal to files in this directory, which take up to 1 GB. Default: no access log.");
     static final Setting<Integer> PROMETHEUS_PORT = of(
             "prometheus-port",
             "PORT",

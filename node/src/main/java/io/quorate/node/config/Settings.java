@@ -176,6 +176,7 @@ public final class Settings {
         get(Setting.MODULE).stream().map(Path::of).forEach(files::add);
         for (Resolved<?> resolved : values.values()) {
             boolean isOther = !resolved.setting().equals(Setting.BASE_PATH)
+                    && !resolved.setting().equals(Setting.ACCESS_LOG)
                     && !resolved.setting().equals(Setting.PASSPHRASE_FILE);
             if (isOther && resolved.value() instanceof Path file) {
                 files.add(file);

@@ -3,6 +3,7 @@ package io.quorate.node.daemon;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.TokenFile;
 import io.quorate.node.errors.OperatorException;
+import io.quorate.node.log.AccessLog;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.rpc.access.Tokens;
@@ -21,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The tokens, the issuers and the certificate of a node's RPC, and the rules that follow from its settings (rpc-access.md, Who may
+ * The tokens, the issuers, the certificate and the access log of a node's RPC, and the rules that follow from its settings (rpc-access.md, Who may
  * call).
  */
 final class RpcAccess implements AutoCloseable {
@@ -35,12 +36,16 @@ final class RpcAccess implements AutoCloseable {
     private final Tokens tokens;
     private final Optional<TlsFiles> tls;
     private final Optional<JwtCallers> jwts;
+    private final Optional<AccessLog> log;
 
     private RpcAccess(NodeConfig config, String operatorToken, LimitTree limits) {
         this.config = config;
         this.operatorToken = operatorToken;
         this.tokens = tokens(config).withOperator(operatorToken);
         this.tls = certificate(config);
+        this.log = config.rpc()
+                .accessLog()
+                .map(directory -> AccessLog.open(directory, AccessLog.FILE_BYTES, Clock.systemUTC(), System::nanoTime));
         this.jwts = issuers(config)
                 .map(issuers -> new JwtCallers(
                         issuers,
@@ -51,7 +56,7 @@ final class RpcAccess implements AutoCloseable {
                         JwtCallers.FETCH_PAUSE));
     }
 
-    /** @throws OperatorException if the tokens, the issuers or the certificate cannot be used */
+    /** @throws OperatorException if the tokens, the issuers, the certificate or the access log cannot be used */
     static RpcAccess load(NodeConfig config, String operatorToken, LimitTree limits) {
         return new RpcAccess(config, operatorToken, limits);
     }
@@ -86,7 +91,8 @@ final class RpcAccess implements AutoCloseable {
                 // header that shows it. Loopback callers are then not trusted.
                 config.genesis().development() && !rpc.behindProxy(),
                 tls,
-                jwts);
+                jwts,
+                log);
     }
 
     private boolean isLocalDevelopment() {
@@ -113,8 +119,9 @@ final class RpcAccess implements AutoCloseable {
         }
     }
 
-    /** Follows the certificate's files, and shows its state and that of the issuers in the node's metrics. */
+    /** Follows the certificate's files, and shows the state of each part in the node's metrics. */
     void watch(Node node) {
+        log.ifPresent(lines -> node.reportHeadroom(() -> List.of(lines.headroom())));
         jwts.ifPresent(callers -> node.reportHeadroom(() -> List.of(callers.headroom())));
         tls.ifPresent(files -> {
             node.reportCertificate(files::status);
@@ -126,5 +133,6 @@ final class RpcAccess implements AutoCloseable {
     public void close() {
         tls.ifPresent(TlsFiles::close);
         jwts.ifPresent(JwtCallers::close);
+        log.ifPresent(AccessLog::close);
     }
 }

@@ -85,18 +85,20 @@ public final class JsonRpc {
      * slightly longer than the caller's limit.
      */
     public CompletableFuture<Optional<byte[]>> answer(byte[] body, Caller caller) {
-        return answer(body, caller, Optional.empty());
+        return answer(body, caller, Optional.empty(), CallObserver.NONE);
     }
 
-    /** The same, but if there is a refusal, it answers every call, and none is run. */
-    public CompletableFuture<Optional<byte[]>> answer(byte[] body, Caller caller, Optional<RpcError> refusal) {
-        return parseBody(body, request -> new Body(caller, refusal).start(request, body));
+    /** The same with an observer. If there is a refusal, it answers every call, and none is run. */
+    public CompletableFuture<Optional<byte[]>> answer(
+            byte[] body, Caller caller, Optional<RpcError> refusal, CallObserver observer) {
+        return parseBody(body, request -> new Body(caller, refusal, observer).start(request, body));
     }
 
     /** The calls of one body, which start in their order. One thread at a time starts them. */
     private final class Body {
         private final Caller caller;
         private final Optional<RpcError> refusal;
+        private final CallObserver observer;
         private final ResponseLimit limit;
         private final CallBatch batch = new CallBatch();
         /** Serialized, because a parsed call can take thirty times the memory that the caller is charged for. */
@@ -105,7 +107,8 @@ public final class JsonRpc {
         private final List<CompletableFuture<Optional<byte[]>>> responses = new ArrayList<>();
         private final CompletableFuture<Boolean> started = new CompletableFuture<>();
 
-        Body(Caller caller, Optional<RpcError> refusal) {
+        Body(Caller caller, Optional<RpcError> refusal, CallObserver observer) {
+            this.observer = observer;
             this.caller = caller;
             this.refusal = refusal;
             this.limit = new ResponseLimit(caller);
@@ -114,7 +117,7 @@ public final class JsonRpc {
         CompletableFuture<Optional<byte[]>> start(JsonNode request, byte[] json) {
             if (!request.isArray()) {
                 try {
-                    return runOne(request, limit, runner(json));
+                    return runOne(request, limit, runner(json), observer);
                 } finally {
                     batch.started();
                 }
@@ -158,7 +161,7 @@ public final class JsonRpc {
 
         private void startNext(Runner runner) {
             // Each result is serialized as soon as it is ready, to free the objects it was made of.
-            responses.add(parse(waiting.remove(), call -> runOne(call, limit, runner)));
+            responses.add(parse(waiting.remove(), call -> runOne(call, limit, runner, observer)));
         }
 
         /** Refuses the calls that have had no turn. */
@@ -180,7 +183,7 @@ public final class JsonRpc {
     public CompletableFuture<Optional<byte[]>> refuse(byte[] body, RpcError error) {
         ResponseLimit limit = new ResponseLimit();
         Function<JsonNode, CompletableFuture<Optional<byte[]>>> refuse =
-                call -> runOne(call, limit, (method, params) -> failed(error));
+                call -> runOne(call, limit, (method, params) -> failed(error), CallObserver.NONE);
         return parseBody(
                 body,
                 request -> request.isArray()
@@ -302,7 +305,8 @@ public final class JsonRpc {
     }
 
     /** Runs one call; empty for a notification. */
-    private CompletableFuture<Optional<byte[]>> runOne(JsonNode request, ResponseLimit limit, Runner runner) {
+    private CompletableFuture<Optional<byte[]>> runOne(
+            JsonNode request, ResponseLimit limit, Runner runner, CallObserver observer) {
         JsonNode id = request.path("id");
         boolean validId = id.isMissingNode()
                 || id.isNumber()
@@ -315,12 +319,15 @@ public final class JsonRpc {
             return CompletableFuture.completedFuture(serialized(limit, echoed, false, refused));
         }
         boolean notification = id.isMissingNode();
+        String method = request.path("method").stringValue();
+        Consumer<RpcAnswer<JsonNode>> observed =
+                observer.began(Optional.ofNullable(methods.get(method)), request.path("params"));
         if (limit.exceeded()) {
             RpcAnswer<JsonNode> refused =
                     new RpcAnswer.Failure<>(notExecuted("earlier calls in the batch filled the response buffer"));
+            observed.accept(refused);
             return CompletableFuture.completedFuture(serialized(limit, echoed, notification, refused));
         }
-        String method = request.path("method").stringValue();
         Consumer<Optional<ErrorCode>> ended = metrics.begin(methods.containsKey(method) ? method : RpcMetrics.UNKNOWN);
         return runner.run(method, request.path("params"))
                 .exceptionally(failure -> new RpcAnswer.Failure<>(internal(failure)))
@@ -329,6 +336,7 @@ public final class JsonRpc {
                             answer instanceof RpcAnswer.Failure<JsonNode> failed
                                     ? Optional.of(failed.error().code())
                                     : Optional.empty());
+                    observed.accept(answer);
                     return serialized(limit, echoed, notification, answer);
                 });
     }

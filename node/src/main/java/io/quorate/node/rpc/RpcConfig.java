@@ -2,6 +2,7 @@ package io.quorate.node.rpc;
 
 import io.quorate.network.http.HttpLimits;
 import io.quorate.node.config.Settings;
+import io.quorate.node.log.AccessLog;
 import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.rpc.jwt.JwtCallers;
@@ -120,6 +121,7 @@ public record RpcConfig(
      * @param trustsLocal whether callers on this machine may do everything without a token; only for development chains
      * @param tls supplies the certificate for each new connection, if the node serves TLS
      * @param jwts checks the JWTs of callers, if the node has issuers
+     * @param log the access log, if the node keeps one
      */
     public record Access(
             Set<String> hosts,
@@ -128,8 +130,9 @@ public record RpcConfig(
             boolean isPublic,
             boolean trustsLocal,
             Optional<TlsFiles> tls,
-            Optional<JwtCallers> jwts) {
-        /** Rules without issuers. */
+            Optional<JwtCallers> jwts,
+            Optional<AccessLog> log) {
+        /** Rules without issuers and without an access log. */
         public Access(
                 Set<String> hosts,
                 Set<String> origins,
@@ -137,7 +140,7 @@ public record RpcConfig(
                 boolean isPublic,
                 boolean trustsLocal,
                 Optional<TlsFiles> tls) {
-            this(hosts, origins, tokens, isPublic, trustsLocal, tls, Optional.empty());
+            this(hosts, origins, tokens, isPublic, trustsLocal, tls, Optional.empty(), Optional.empty());
         }
 
         /** Copies the sets. */
@@ -153,12 +156,12 @@ public record RpcConfig(
 
         /** A copy that also allows these host names and origins. */
         public Access allowing(Set<String> otherHosts, Set<String> otherOrigins) {
-            return new Access(otherHosts, otherOrigins, tokens, isPublic, trustsLocal, tls, jwts);
+            return new Access(otherHosts, otherOrigins, tokens, isPublic, trustsLocal, tls, jwts, log);
         }
 
         /** A copy that lets callers without a token read and submit. */
         public Access asPublic() {
-            return new Access(hosts, origins, tokens, true, trustsLocal, tls, jwts);
+            return new Access(hosts, origins, tokens, true, trustsLocal, tls, jwts, log);
         }
     }
 }

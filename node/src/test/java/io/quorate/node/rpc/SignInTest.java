@@ -85,7 +85,14 @@ class SignInTest {
                 directory,
                 RpcHarness.defaults()
                         .withAccess(new RpcConfig.Access(
-                                Set.of(), Set.of(), tokens, false, false, Optional.empty(), Optional.of(jwts))),
+                                Set.of(),
+                                Set.of(),
+                                tokens,
+                                false,
+                                false,
+                                Optional.empty(),
+                                Optional.of(jwts),
+                                Optional.empty())),
                 new FakeNode().withClock(clock));
         create("shop", "sub=shop");
     }

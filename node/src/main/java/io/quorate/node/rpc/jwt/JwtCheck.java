@@ -5,7 +5,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.quorate.api.json.Json;
 import io.quorate.node.rpc.access.Tokens;
-import io.quorate.node.rpc.jwt.JwtVerdict.Denied;
+import io.quorate.node.rpc.jwt.JwtVerdict.Inadmissible;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,8 +27,8 @@ record JwtCheck(List<IssuerKeys> issuers, Tokens tokens) {
     /** A JWT that names no key is tried with no more, so that no check takes long. */
     private static final int MAX_TRIED_KEYS = 4;
 
-    private static final Denied UNSUPPORTED =
-            new Denied("jwt_form", "the token is not a JWT that is signed with one of " + IssuerKey.ALGORITHMS);
+    private static final Inadmissible UNSUPPORTED =
+            new Inadmissible("jwt_form", "the token is not a JWT that is signed with one of " + IssuerKey.ALGORITHMS);
 
     JwtVerdict of(String text, Instant now) {
         try {
@@ -47,23 +47,23 @@ record JwtCheck(List<IssuerKeys> issuers, Tokens tokens) {
         }
         if (header.getType() != null
                 && !TYPES.matcher(header.getType().getType()).matches()) {
-            return new Denied("jwt_form", "the JWT's typ must be JWT, at+jwt or JOSE: send an access token");
+            return new Inadmissible("jwt_form", "the JWT's typ must be JWT, at+jwt or JOSE: send an access token");
         }
         Optional<IssuerKeys> from = issuers.stream()
                 .filter(keys -> keys.issuer().url().equals(claims.getIssuer()))
                 .findAny();
         if (from.isEmpty()) {
-            return new Denied(
+            return new Inadmissible(
                     "jwt_issuer", "the JWT's iss is not the url of an issuer in this node's --rpc-issuers-file");
         }
         if (!claims.getAudience().contains(from.get().issuer().audience())) {
-            return new Denied(
+            return new Inadmissible(
                     "jwt_audience", "the JWT's aud lacks this node's audience: ask the node's operator for it");
         }
         Optional<Instant> expiry =
                 Optional.ofNullable(claims.getExpirationTime()).map(Date::toInstant);
         if (expiry.filter(now::isBefore).isEmpty()) {
-            return new Denied(
+            return new Inadmissible(
                     "jwt_time", "the JWT has expired, or has no exp: get a new one; the node's time is " + now);
         }
         Optional<Instant> start = Stream.of(claims.getIssueTime(), claims.getNotBeforeTime())
@@ -71,7 +71,8 @@ record JwtCheck(List<IssuerKeys> issuers, Tokens tokens) {
                 .map(Date::toInstant)
                 .max(Instant::compareTo);
         if (start.filter(now.plus(SKEW)::isBefore).isPresent()) {
-            return new Denied("jwt_time", "the JWT is not valid yet: check the clocks; the node's time is " + now);
+            return new Inadmissible(
+                    "jwt_time", "the JWT is not valid yet: check the clocks; the node's time is " + now);
         }
         IssuerKeys.Fetched fetched = from.get().current();
         Optional<IssuerKey> signer = fetched.keys().stream()
@@ -92,7 +93,7 @@ record JwtCheck(List<IssuerKeys> issuers, Tokens tokens) {
         boolean isKnown = header.getKeyID() != null && fetched.keys().stream().anyMatch(key -> key.isNamedBy(header));
         boolean wouldBeKnown = start.filter(fetched.at().minus(SKEW)::isAfter).isPresent();
         return isKnown || wouldBeKnown
-                ? new Denied("jwt_signature", "the JWT is not signed by a key of issuer " + issuer.name())
+                ? new Inadmissible("jwt_signature", "the JWT is not signed by a key of issuer " + issuer.name())
                 : new JwtVerdict.Postponed(
                         "the node has not got the JWT's key from issuer " + issuer.name() + " yet: retry later");
     }
@@ -113,6 +114,6 @@ record JwtCheck(List<IssuerKeys> issuers, Tokens tokens) {
                         + " NAME --issuer " + from.issuer().name()
                 : "the JWT matches several tokens: ask the node's operator to revoke all but one of "
                         + selected.stream().map(Tokens.Entry::name).sorted().toList();
-        return new Denied("jwt_claims", text, subject);
+        return new Inadmissible("jwt_claims", text, subject);
     }
 }

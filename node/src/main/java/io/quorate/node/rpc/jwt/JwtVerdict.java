@@ -29,8 +29,8 @@ public sealed interface JwtVerdict {
      * @param reason one of a few words, for metrics
      * @param subject present only if the issuer has signed it
      */
-    record Denied(String reason, String text, Optional<String> subject) implements JwtVerdict {
-        Denied(String reason, String text) {
+    record Inadmissible(String reason, String text, Optional<String> subject) implements JwtVerdict {
+        Inadmissible(String reason, String text) {
             this(reason, text, Optional.empty());
         }
     }

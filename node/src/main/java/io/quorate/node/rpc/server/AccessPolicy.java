@@ -32,7 +32,7 @@ final class AccessPolicy {
     private static final String ANY = "*";
     private static final String SCHEME = "Bearer ";
     private static final String BEARER = "bearer.";
-    private static final JwtVerdict NO_ISSUERS = new JwtVerdict.Denied(
+    private static final JwtVerdict NO_ISSUERS = new JwtVerdict.Inadmissible(
             "jwt_issuer",
             "invalid token: this node accepts no JWT, because it has no --rpc-issuers-file",
             Optional.empty());
@@ -95,8 +95,19 @@ final class AccessPolicy {
         return access.isPublic() && sent.isEmpty() ? Optional.of(new Identity(Rights.PUBLIC)) : Optional.empty();
     }
 
+    /**
+     * The response to a request that is not served, and what is known of its sender.
+     *
+     * @param reason one of a few words
+     */
+    record Turndown(HttpAnswer answer, String reason, Optional<Tokens.Entry> token, Optional<String> subject) {
+        private Turndown of(Optional<Tokens.Entry> known, Optional<String> signed) {
+            return new Turndown(answer, reason, known, signed);
+        }
+    }
+
     /** The response to a caller that {@link #identify} does not know. Counts the refusal. */
-    HttpAnswer unauthorized(HttpHead head) {
+    Turndown unauthorized(HttpHead head) {
         List<String> sent = secrets(head);
         if (sent.isEmpty()) {
             return deny(
@@ -104,11 +115,12 @@ final class AccessPolicy {
         }
         Optional<Tokens.Entry> known = known(sent);
         if (known.isPresent()) {
-            return deny(known.get());
+            return deny(known.get(), Optional.empty());
         }
         return switch (verdict(head, sent).orElse(null)) {
-            case JwtVerdict.Selects valid -> deny(valid.token());
-            case JwtVerdict.Denied denied -> deny(denied.reason(), denied.text());
+            case JwtVerdict.Selects valid -> deny(valid.token(), valid.subject());
+            case JwtVerdict.Inadmissible denied ->
+                deny(denied.reason(), denied.text()).of(Optional.empty(), denied.subject());
             case JwtVerdict.Postponed postponed -> retry(postponed.text());
             case null ->
                 deny(
@@ -117,19 +129,24 @@ final class AccessPolicy {
         };
     }
 
-    private HttpAnswer deny(Tokens.Entry token) {
+    private Turndown deny(Tokens.Entry token, Optional<String> subject) {
         return whyInvalid(token)
                 .map(invalid -> deny(invalid.label(), invalid.withAdvice()))
-                .orElseGet(() -> retry("the token has just become valid: retry"));
+                .orElseGet(() -> retry("the token has just become valid: retry"))
+                .of(Optional.of(token), subject);
     }
 
-    private HttpAnswer deny(String reason, String text) {
+    private Turndown deny(String reason, String text) {
         metrics.refusedToken(reason);
-        return HttpAnswer.text(HttpResponseStatus.UNAUTHORIZED, text).with("WWW-Authenticate", "Bearer");
+        HttpAnswer answer =
+                HttpAnswer.text(HttpResponseStatus.UNAUTHORIZED, text).with("WWW-Authenticate", "Bearer");
+        return new Turndown(answer, reason, Optional.empty(), Optional.empty());
     }
 
-    private static HttpAnswer retry(String text) {
-        return HttpAnswer.text(HttpResponseStatus.SERVICE_UNAVAILABLE, text).with("Retry-After", "1");
+    private static Turndown retry(String text) {
+        HttpAnswer answer =
+                HttpAnswer.text(HttpResponseStatus.SERVICE_UNAVAILABLE, text).with("Retry-After", "1");
+        return new Turndown(answer, "jwt_unchecked", Optional.empty(), Optional.empty());
     }
 
     /** Empty if the caller has not sent exactly one JWT. */

@@ -5,6 +5,7 @@ import io.quorate.api.json.JsonStyle;
 import io.quorate.network.http.SocketLimits;
 import io.quorate.network.http.SocketPeer;
 import io.quorate.network.http.SocketService;
+import io.quorate.node.rpc.CallObserver;
 import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.Workers;
@@ -33,7 +34,8 @@ record CallSocket(
         JsonStyle style,
         Supplier<Optional<String>> tokenProblem,
         SocketLimits limits,
-        Drain drain)
+        Drain drain,
+        CallObserver observer)
         implements SocketService {
     private static final String PROTOCOL = "quorate";
     private static final int INTERNAL_ERROR = 1011;
@@ -63,8 +65,8 @@ record CallSocket(
                 drain.callBegan();
                 calls.admit(
                         from,
-                        () -> answer(peer, caller, length, rpc.answer(message, caller, refusal)),
-                        () -> answer(peer, caller, length, RpcServer.busy(rpc, message)));
+                        () -> answer(peer, caller, length, rpc.answer(message, caller, refusal, observer)),
+                        () -> answer(peer, caller, length, RpcServer.busy(rpc, message, observer)));
             }
 
             @Override

@@ -16,6 +16,7 @@ import io.quorate.network.transport.Clocks;
 import io.quorate.node.dashboard.Dashboard;
 import io.quorate.node.health.FindingCode;
 import io.quorate.node.health.NodeHealth;
+import io.quorate.node.rpc.CallObserver;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.Discovery;
 import io.quorate.node.rpc.JsonRpc;
@@ -173,7 +174,8 @@ public final class RpcServer implements AutoCloseable {
     }
 
     /** The response to a body that was not run because the workers' queue is full. */
-    static CompletableFuture<Optional<byte[]>> busy(JsonRpc rpc, byte[] body) {
+    static CompletableFuture<Optional<byte[]>> busy(JsonRpc rpc, byte[] body, CallObserver observer) {
+        observer.overloaded();
         RpcError error = RpcError.of(ErrorCode.OVERLOADED, "the node is overloaded: retry later");
         // This response is built outside the worker pool, so it must be cheap. A batch is refused as a whole, since
         // even one of 200 bytes could otherwise need 100 errors.
@@ -238,13 +240,28 @@ public final class RpcServer implements AutoCloseable {
                     (head.path().equals(ROOT) && head.method().equals(HttpMethod.POST)) || isWebSocketUpgrade(head);
             // With CORS headers, an allowed web page can read the error.
             return access.refuse(head)
+                    .map(answer -> logged(
+                            head,
+                            new AccessPolicy.Turndown(answer, "host_or_origin", Optional.empty(), Optional.empty())))
                     .or(() -> CallerTimeout.refuse(head))
                     .or(() -> isCall && access.identify(head).isEmpty()
-                            ? Optional.of(access.unauthorized(head))
+                            ? Optional.of(logged(head, access.unauthorized(head)))
                             : Optional.empty())
                     .map(answer -> access.allowedOrigin(head.headers())
                             .map(origin -> withCors(answer, origin))
                             .orElse(answer));
+        }
+
+        private HttpAnswer logged(HttpHead head, AccessPolicy.Turndown refusal) {
+            config.access().log().ifPresent(log -> AccessLines.refused(log, head, refusal));
+            return refusal.answer();
+        }
+
+        private CallObserver observer(HttpHead head, AccessPolicy.Identity caller) {
+            return config.access()
+                    .log()
+                    .map(log -> AccessLines.of(log, head, caller))
+                    .orElse(CallObserver.NONE);
         }
 
         private static boolean isWebSocketUpgrade(HttpHead head) {
@@ -269,7 +286,8 @@ public final class RpcServer implements AutoCloseable {
                             CallerForm.style(head),
                             () -> access.whyEnded(caller),
                             config.http().sockets(),
-                            drain));
+                            drain,
+                            observer(head, caller)));
         }
 
         @Override
@@ -302,8 +320,9 @@ public final class RpcServer implements AutoCloseable {
                     if (head.method().equals(HttpMethod.POST)) {
                         // Identified again: the token may have expired or been revoked while the body arrived.
                         yield access.identify(head)
-                                .map(caller -> calls(head, body, caller.rights()))
-                                .orElseGet(() -> CompletableFuture.completedFuture(access.unauthorized(head)));
+                                .map(caller -> calls(head, body, caller.rights(), observer(head, caller)))
+                                .orElseGet(() ->
+                                        CompletableFuture.completedFuture(logged(head, access.unauthorized(head))));
                     }
                     boolean preflight = head.method().equals(HttpMethod.OPTIONS);
                     HttpAnswer noContent = HttpAnswer.empty(HttpResponseStatus.NO_CONTENT);
@@ -337,11 +356,11 @@ public final class RpcServer implements AutoCloseable {
         private static HttpAnswer withCors(HttpAnswer answer, String origin) {
             return answer.with("Access-Control-Allow-Origin", origin)
                     .with("Access-Control-Allow-Methods", "POST")
-                    .with("Access-Control-Allow-Headers", "content-type, authorization")
+                    .with("Access-Control-Allow-Headers", "content-type, authorization, traceparent")
                     .with("Vary", "Origin");
         }
 
-        private CompletableFuture<HttpAnswer> calls(HttpHead head, byte[] body, Rights rights) {
+        private CompletableFuture<HttpAnswer> calls(HttpHead head, byte[] body, Rights rights, CallObserver observer) {
             ResourceScope from = AccessPolicy.scope(head, rights);
             Lease share = responseMemory(from);
             Caller caller = new Caller.Http(from, rights, share, CallerTimeout.of(head, from), CallerForm.style(head));
@@ -349,8 +368,8 @@ public final class RpcServer implements AutoCloseable {
             drain.callBegan();
             workers.admit(
                     from,
-                    () -> forward(rpc.answer(body, caller, CallerChain.refusal(head, genesis)), answer),
-                    () -> forward(busy(rpc, body), answer));
+                    () -> forward(rpc.answer(body, caller, CallerChain.refusal(head, genesis), observer), answer),
+                    () -> forward(busy(rpc, body, observer), answer));
             return answer.whenComplete((document, failure) -> {
                         if (failure != null) {
                             share.close();

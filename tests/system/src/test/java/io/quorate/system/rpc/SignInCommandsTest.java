@@ -22,12 +22,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** sign-in.md, on a production chain. */
+/** sign-in.md and access-log.md, on a production chain. */
 class SignInCommandsTest {
     @TempDir
     Path directory;
@@ -74,6 +75,7 @@ class SignInCommandsTest {
                     .validators("alice")
                     .production()
                     .setting("rpc-issuers-file", issuers.toString())
+                    .setting("access-log", directory.resolve("access").toString())
                     .start()) {
                 String node =
                         " --rpc " + cluster.node("alice").rpcUrl() + " --rpc-token-file " + cluster.tokenFile("alice");
@@ -113,6 +115,16 @@ class SignInCommandsTest {
                                 .status())
                         .isEqualTo(503);
             }
+            List<String> lines = Files.readAllLines(directory.resolve("access/access.log"));
+            assertThat(lines)
+                    .filteredOn(line -> line.contains("log.append"))
+                    .singleElement()
+                    .asString()
+                    .contains("\"token\":\"shop\",\"subject\":\"shop:api\"", "\"log\":\"alice/orders\"", "\"index\":")
+                    .containsPattern("\"height\":\\d+,\"txId\":\"\\p{XDigit}{64}\"");
+            assertThat(String.join("\n", lines))
+                    .contains("jwt_audience", "jwt_unchecked")
+                    .doesNotContain("eyJ", "first");
         }
     }
 }

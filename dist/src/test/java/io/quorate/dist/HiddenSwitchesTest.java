@@ -38,6 +38,7 @@ class HiddenSwitchesTest {
                         "Credentials: getenv()", // the trusted network
                         "LaunchOptions: getenv()", // the settings of a node
                         "QuorateBuilder: getenv()", // the profiles
+                        "RpcAccess: getenv()", // the proxy for the keys of issuers
                         "RpcConnection: getenv()", // the trusted network
                         "Session: getenv()", // the outgoing proxy
                         "StartBenchmark: getenv(ChildProcesses.JAVA_OPTIONS)", // only printed with its figures

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ChangingTokenTest {
+class BuilderTokenTest {
     private static final String OLD = "a".repeat(32);
     private static final String NEW = "b".repeat(32);
 
@@ -22,7 +22,7 @@ class ChangingTokenTest {
 
     private final QuorateBuilder builder = Quorate.builder().urls(node.url()).developmentChain("dev");
 
-    ChangingTokenTest() throws IOException {}
+    BuilderTokenTest() throws IOException {}
 
     private static void assertDenied(Quorate quorate) {
         assertThat(catchThrowableOfType(QuorateException.class, quorate.log("@shared")::details)

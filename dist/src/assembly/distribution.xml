@@ -69,7 +69,8 @@
         <include>apps/abci/wasmd/**</include>
         <include>proof/*.v</include>
         <include>protocol/src/test/transcripts/*</include>
-        <include>api/src/main/resources/io/quorate/api/module/*-classes.txt</include>
+        <include>api/src/main/resources/io/quorate/api/module/rules/*.txt</include>
+        <include>api/src/main/java/io/quorate/api/module/runtime/Charge.java</include>
       </includes>
       <!-- What Git ignores there. A release is built from a work tree that has no other files of its own. -->
       <excludes>

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** metering.md: ordinary bugs in the escrow example are refused, or fail alone on four validator processes while other writes go on. */
 class PlantedEscrowBugsTest {
@@ -85,8 +86,10 @@ class PlantedEscrowBugsTest {
                 if (number == 3) { bug(number); }
                 """);
         Cli.succeed(directory, genesis(jar));
-        cluster = InProcessCluster.in(directory)
-                .developmentChain(directory.resolve("genesis.json").toString())
+        JsonNode modules = Rpc.JSON.readTree(directory.resolve("genesis.json")).required("modules");
+        cluster = InProcessCluster.in(Files.createDirectory(directory.resolve("network")))
+                .validators(MEMBERS)
+                .genesis(json -> json.set("modules", modules))
                 .setting("module", jar.toString())
                 .prepare();
         for (String member : MEMBERS) {
@@ -114,7 +117,7 @@ class PlantedEscrowBugsTest {
     }
 
     private static String genesis(Path jar) {
-        return "genesis new --development 4 --out DIR/genesis.json --block-interval 500ms --module " + jar;
+        return "genesis new --development 4 --out DIR/genesis.json --module " + jar;
     }
 
     /** The code of the failure, or the empty string. */

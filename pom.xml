@@ -18,7 +18,7 @@
     <module>protocol</module>
     <module>chain</module>
     <module>api</module>
-    <module>client</module>
+    <module>sdk/java/client</module>
     <module>simulator</module>
     <module>testkit</module>
     <module>storage</module>
@@ -740,7 +740,10 @@
       </activation>
       <modules>
         <module>apps</module>
-        <module>sdk/java</module>
+        <module>sdk/java/decisions</module>
+        <module>sdk/java/approvals</module>
+        <module>sdk/java/log</module>
+        <module>sdk/java/sdk</module>
         <module>tests/simulation</module>
         <module>tests/benchmarks</module>
         <module>tests/system</module>

@@ -11,13 +11,10 @@
   <description>The applications of the standard distribution</description>
   <modules>
     <module>decisions/core</module>
-    <module>decisions/client</module>
     <module>decisions/plugin</module>
     <module>approvals/core</module>
-    <module>approvals/client</module>
     <module>approvals/plugin</module>
     <module>log/core</module>
-    <module>log/client</module>
     <module>log/plugin</module>
     <module>abci/core</module>
     <module>abci/plugin</module>

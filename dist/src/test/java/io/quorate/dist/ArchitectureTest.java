@@ -16,6 +16,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import io.quorate.api.application.Applications;
 import io.quorate.cli.SourceTree;
 import io.quorate.protocol.codec.StoredForms;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,14 +67,15 @@ class ArchitectureTest {
     private static final Dependencies DEPENDENCIES = new Dependencies(CLASSES);
 
     /**
-     * The folder in apps of each source file there, by the name of its class. Messages are in a class of their file.
+     * The application of each source file in apps, or in its client's folder, by the name of its class. Messages are in a class of their file.
      */
     private static final Map<String, String> APPLICATIONS = applications();
 
     private static Map<String, String> applications() {
         Map<String, String> folders = new TreeMap<>();
         for (Path file : SourceTree.files(".*/src/main/.*\\.(java|proto)")) {
-            if (file.startsWith("apps")) {
+            String folder = file.getName(file.startsWith("sdk/java") ? 2 : 1).toString();
+            if (Files.isDirectory(SourceTree.ROOT.resolve("apps/" + folder))) {
                 String name = file.toString().endsWith(".java")
                         ? file.toString()
                                 .replaceAll(".*/src/main/java/|\\.java$", "")
@@ -81,7 +83,7 @@ class ArchitectureTest {
                         : SourceTree.read(file)
                                 .replaceFirst(
                                         "(?s).*java_package = \"(.*?)\".*java_outer_classname = \"(.*?)\".*", "$1.$2");
-                folders.put(name, file.getName(1).toString());
+                folders.put(name, folder);
             }
         }
         return folders;

@@ -22,10 +22,10 @@ class ExampleTest {
             Path.of("../..", "tests/system/src/test/java/io/quorate/system/nightly/pages/VoteAndVerify.java");
 
     private static final Path DOCUMENTED =
-            Path.of("../../apps/decisions/client/src/main/java/io/quorate/apps/decisions/client/AboutDecision.java");
+            Path.of("../../sdk/java/decisions/src/main/java/io/quorate/sdk/java/decisions/AboutDecision.java");
 
     private static final Path PAGE = Path.of("../../docs/build/java.md");
-    private static final Path SDK = Path.of("sdk/java/pom.xml");
+    private static final Path SDK = Path.of("sdk/java/sdk/pom.xml");
 
     /** The lines of code without indentation, empty lines, comments and output. */
     private static List<String> code(List<String> lines) {
@@ -68,9 +68,9 @@ class ExampleTest {
     void theOneDependencyBringsEveryApplication() {
         String pom = SourceTree.read(SDK);
 
-        assertThat(SourceTree.files("apps/[^/]+/client/pom.xml"))
+        assertThat(SourceTree.files("sdk/java/[^/]+/src/main/resources/META-INF/services/.*ApplicationLibrary"))
                 .isNotEmpty()
-                .allSatisfy(client -> assertThat(pom).contains(">" + client.getName(1) + "-client<"));
+                .allSatisfy(client -> assertThat(pom).contains(">" + client.getName(2) + "-client<"));
     }
 
     @Test

@@ -49,7 +49,7 @@ class MethodKindTest {
     void theJavaTablesAreUpToDate() throws IOException {
         var byOwner = DeclaredMethod.ALL.values().stream().collect(groupingBy(DeclaredMethod::owner));
         for (String owner : byOwner.keySet()) {
-            String module = owner.equals(DeclaredMethod.PLATFORM) ? "client" : "apps/" + owner + "/client";
+            String module = "sdk/java/" + (owner.equals(DeclaredMethod.PLATFORM) ? "client" : owner);
             String name = Character.toUpperCase(owner.charAt(0)) + owner.substring(1) + "MethodKinds";
             String cases =
                     lines(byOwner.get(owner), "case \"%s\" -> MethodKind.%s;").indent(12);

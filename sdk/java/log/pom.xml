@@ -5,7 +5,7 @@
     <groupId>io.quorate</groupId>
     <artifactId>apps</artifactId>
     <version>0.8.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../apps/pom.xml</relativePath>
   </parent>
   <artifactId>log-client</artifactId>
   <description>What a Java program needs to use logs, and to verify their receipts</description>

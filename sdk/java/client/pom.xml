@@ -5,6 +5,7 @@
     <groupId>io.quorate</groupId>
     <artifactId>quorate-parent</artifactId>
     <version>0.8.0-SNAPSHOT</version>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>client</artifactId>
   <description>For programs: transactions signed here, and receipts checked here</description>

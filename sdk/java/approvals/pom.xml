@@ -5,14 +5,14 @@
     <groupId>io.quorate</groupId>
     <artifactId>apps</artifactId>
     <version>0.8.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../apps/pom.xml</relativePath>
   </parent>
-  <artifactId>decisions-client</artifactId>
-  <description>What a Java program needs to use decisions, and to verify their receipts</description>
+  <artifactId>approvals-client</artifactId>
+  <description>What a Java program needs to use approvals, and to verify their receipts</description>
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>decisions-core</artifactId>
+      <artifactId>approvals-core</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -5,7 +5,7 @@
     <groupId>io.quorate</groupId>
     <artifactId>quorate-parent</artifactId>
     <version>0.8.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>sdk</artifactId>
   <description>The Java client for services: a producer and a consumer of logs, and the key-value store, with proofs</description>

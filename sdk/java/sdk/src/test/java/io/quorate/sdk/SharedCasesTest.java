@@ -34,13 +34,13 @@ import tools.jackson.databind.JsonNode;
 /** The cases that all four clients share (sdk/input-cases.json). No test contacts a host that they name. */
 class SharedCasesTest {
     private static final String TOKEN = "0123456789abcdef";
-    private static final Path GENESIS = Path.of("../../config/chains/dev.json");
+    private static final Path GENESIS = Path.of("../../../config/chains/dev.json");
 
     @TempDir
     private Path directory = Path.of("");
 
     private static Stream<JsonNode> cases(String section) throws IOException {
-        return Json.read(Files.readAllBytes(Path.of("../input-cases.json")))
+        return Json.read(Files.readAllBytes(Path.of("../../input-cases.json")))
                 .required(section)
                 .required("cases")
                 .valueStream();

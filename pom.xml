@@ -315,6 +315,16 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>sdk-shaded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>sdk-junit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>abci-core</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -614,6 +624,16 @@
           <version>3.8.0</version>
         </plugin>
         <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.2</version>
+        </plugin>
+        <plugin>
+          <groupId>org.moditect</groupId>
+          <artifactId>moditect-maven-plugin</artifactId>
+          <version>1.3.0.Final</version>
+        </plugin>
+        <plugin>
           <groupId>org.vafer</groupId>
           <artifactId>jdeb</artifactId>
           <version>1.15</version>
@@ -744,6 +764,8 @@
         <module>sdk/java/approvals</module>
         <module>sdk/java/log</module>
         <module>sdk/java/sdk</module>
+        <module>sdk/java/shaded</module>
+        <module>sdk/java/junit</module>
         <module>tests/simulation</module>
         <module>tests/benchmarks</module>
         <module>tests/system</module>

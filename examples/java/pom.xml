@@ -11,8 +11,14 @@
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>sdk</artifactId>
+      <artifactId>sdk-shaded</artifactId>
       <version>0.8.0-SNAPSHOT</version>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>sdk-junit</artifactId>
+      <version>0.8.0-SNAPSHOT</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

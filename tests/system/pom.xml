@@ -98,10 +98,20 @@
       <artifactId>benchmarks</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- So that it is built and installed before the examples. -->
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>sdk</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>sdk-junit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- So that it is built and installed before the examples. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>sdk-shaded</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -168,7 +178,10 @@
           </environmentVariables>
           <systemPropertyVariables>
             <distribution>${distribution}</distribution>
+            <quorate>${distribution}/bin/quorate</quorate>
           </systemPropertyVariables>
+          <!-- It has a second copy of our classes. -->
+          <classpathDependencyExcludes>io.quorate:sdk-shaded</classpathDependencyExcludes>
         </configuration>
         <executions>
           <execution>

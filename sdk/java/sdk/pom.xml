@@ -9,19 +9,50 @@
   </parent>
   <artifactId>sdk</artifactId>
   <description>The Java client for services: a producer and a consumer of logs, and the key-value store, with proofs</description>
+  <!-- A client runs no module jar, so it needs no RE2/J. Corretto's native code would make Java print warnings at each start. -->
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>log-client</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>com.google.re2j</groupId>
+          <artifactId>re2j</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.cryptools</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- A genesis file can be read only with the library of every application that the chain runs. -->
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>decisions-client</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>com.google.re2j</groupId>
+          <artifactId>re2j</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.cryptools</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>approvals-client</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>com.google.re2j</groupId>
+          <artifactId>re2j</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.cryptools</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -53,6 +84,8 @@
                   <excludes>
                     <exclude>org.rocksdb</exclude>
                     <exclude>io.netty</exclude>
+                    <exclude>com.google.re2j</exclude>
+                    <exclude>software.amazon.cryptools</exclude>
                     <exclude>io.micrometer:*:*:*:compile</exclude>
                     <exclude>io.micrometer:*:*:*:runtime</exclude>
                     <exclude>ch.qos.logback</exclude>

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.quorate.junit.Devnet;
 import io.quorate.sdk.Log;
 import io.quorate.sdk.Quorate;
 import java.nio.file.Files;
@@ -16,25 +17,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 class OrdersTest {
-    @AutoClose
-    private static TestDevnet devnet;
-
-    @BeforeAll
-    static void start(@TempDir Path directory) throws Exception {
-        devnet = new TestDevnet(directory);
-    }
+    @RegisterExtension
+    static Devnet devnet = new Devnet();
 
     @Test
     void theFirstProgramAppendsItsEntry() {
-        try (Quorate alice = devnet.client("alice")) {
-            FirstEntry.main(new String[] {alice.rpc().connection().url().toString()});
+        FirstEntry.main(new String[] {devnet.url("alice")});
 
+        try (Quorate alice = devnet.client("alice")) {
             assertEquals("order 17 placed", alice.log("@shared").get(1).orElseThrow().text());
         }
     }

@@ -1,5 +1,6 @@
 package io.quorate.cli.devnet;
 
+import io.quorate.cli.node.ParentWatch;
 import io.quorate.cli.options.ExtendedCommand;
 import io.quorate.cli.options.NewModuleOptions;
 import io.quorate.cli.options.SchemeOption;
@@ -74,6 +75,9 @@ public final class DevnetCommand implements Callable<Integer> {
 
     @Option(names = "--exit-after-demo", description = "Exit when the demonstration has ended.")
     private boolean exitAfterDemo;
+
+    @Option(names = "--exit-with-parent", hidden = true, description = "Stop when standard input ends.")
+    private boolean exitWithParent;
 
     @Mixin
     private final DevnetPorts ports = new DevnetPorts();
@@ -151,6 +155,9 @@ public final class DevnetCommand implements Callable<Integer> {
         Devnet devnet = new Devnet(terminal, directory, basePath.isEmpty() && !keep, scheme, modules, profiles);
         Thread stopper = new Thread(devnet::close, "devnet-stop");
         Runtime.getRuntime().addShutdownHook(stopper);
+        if (exitWithParent) {
+            ParentWatch.start(terminal.in(), () -> System.exit(0));
+        }
         try (devnet) {
             Genesis genesis = devnet.start(
                     count, ports, chosen.map(Demonstration::nodeOptions).orElse(List.of()));

@@ -77,7 +77,7 @@ public final class Log {
     /** Like {@link #append(byte[])}, for an entry that may have a key and headers. */
     public CompletableFuture<Appended> append(Event event) {
         NewEntry entry = event.unnumbered();
-        return add(() -> producer.temporaryOf(name).number(entry), entry);
+        return add(name, () -> producer.temporaryOf(name).number(entry), entry);
     }
 
     /** Like {@link #append(String, byte[])}, for an entry that may have a key and headers. */
@@ -91,7 +91,7 @@ public final class Log {
      * @param producerName 1 to 256 of the characters {@code A-Z a-z 0-9 . _ -}
      */
     public NamedProducer producer(String producerName) {
-        return new NamedProducer(this, producer.open(name, producerName));
+        return new NamedProducer(this, producer.open(name, producerName), () -> producer.newLane(name, producerName));
     }
 
     /** Like {@link #append(byte[])}, for text, which is stored as UTF-8. */
@@ -124,14 +124,15 @@ public final class Log {
 
     private <T extends AppendOutcome> CompletableFuture<T> add(NewEntry entry, Optional<Long> ifIndex, Class<T> type) {
         CompletableFuture<T> future = new CompletableFuture<>();
-        producer.add(new PendingAppend<>(name, conditions, entry, true, ifIndex, type, future), () -> entry);
+        producer.add(name, new PendingAppend<>(name, conditions, entry, true, ifIndex, type, future), () -> entry);
         return future;
     }
 
     /** @param numbered numbers the entry once it has its place among the others */
-    CompletableFuture<Appended> add(Supplier<NewEntry> numbered, NewEntry entry) {
+    CompletableFuture<Appended> add(String lane, Supplier<NewEntry> numbered, NewEntry entry) {
         CompletableFuture<Appended> future = new CompletableFuture<>();
         producer.add(
+                lane,
                 new PendingAppend<>(name, conditions, entry, false, Optional.empty(), Appended.class, future),
                 numbered);
         return future;

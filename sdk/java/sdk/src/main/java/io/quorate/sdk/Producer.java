@@ -25,20 +25,19 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the appends of a client. Each log has one sender, which keeps its order, and whatever arrives during a call forms the next
+ * Sends the appends of a client. Each log, and each named producer, has one sender, which keeps its order, and whatever arrives during a call forms the next
  * batches. No timer collects entries, so a lone one leaves at once. Thread-safe: this object guards its fields, the backlogs and the losses.
  */
 final class Producer {
     static final int MIN_BUFFER_BYTES = 64 << 10;
 
-    /** How many logs can have a call under way. The others take turns. */
+    /** How many lanes can have a call under way. The others take turns. */
     private static final int MAX_SENDERS = 64;
 
     /** For so many logs it remembers a temporary producer. Any other gets a new one. */
@@ -59,7 +58,7 @@ final class Producer {
     /** By their logs, with the one that was used last at the end. */
     private final SequencedMap<String, LogProducer> temporaries = new LinkedHashMap<>();
 
-    /** The logs that have pending appends, or a failure to report. */
+    /** Those that have pending appends, or a failure to report. */
     private final Map<String, Lane> lanes = new TreeMap<>();
 
     /** The lanes that have appends and wait for a sender. */
@@ -71,6 +70,7 @@ final class Producer {
     /** Whether a close has failed all pending appends. Whatever a sender learns afterwards is dropped. */
     private boolean abandoned;
 
+    private long namedLanes;
     private long added;
     private long proven;
     private long failed;
@@ -111,23 +111,36 @@ final class Producer {
                         .set("session", Json.parameter(session.toByteArray())));
         synchronized (this) {
             // The program goes on after the last number, whichever of its failed appends that includes.
-            Optional.ofNullable(lanes.get(log))
-                    .ifPresent(lane -> lane.missing.forget(
-                            loss -> !loss.isCallersId() && loss.id().matches(Pattern.quote(name) + "-[0-9]+")));
+            for (Lane lane : List.copyOf(lanes.values())) {
+                if (lane.key.startsWith(lanesOf(log, name))) {
+                    lane.missing.forget(_ -> true);
+                    forgetIfIdle(lane);
+                }
+            }
         }
         return LogProducer.opened(
                 name, session, Execution.ofAppend(done.result()).getOpened());
     }
 
+    /** A call carries the entries of one producer, so in a common lane each change of the producer would wait for a block. */
+    synchronized String newLane(String log, String producerName) {
+        return lanesOf(log, producerName) + ++namedLanes;
+    }
+
+    private static String lanesOf(String log, String producerName) {
+        return log + " " + producerName + " ";
+    }
+
     /**
      * Waits for room in the buffer, and queues an append.
      *
+     * @param lane the log's name, or a {@link #newLane}
      * @param numbered gives the entry as it is sent. It is asked last, so that a refused append leaves no gap
      */
-    void add(PendingAppend<?> append, Supplier<NewEntry> numbered) {
+    void add(String lane, PendingAppend<?> append, Supplier<NewEntry> numbered) {
         reserve(append.footprint());
         try {
-            queue(append, numbered);
+            queue(lane, append, numbered);
         } catch (QuorateException | IllegalArgumentException e) {
             room.release(append.footprint());
             throw e;
@@ -157,11 +170,11 @@ final class Producer {
         }
     }
 
-    private synchronized void queue(PendingAppend<?> append, Supplier<NewEntry> numbered) {
+    private synchronized void queue(String key, PendingAppend<?> append, Supplier<NewEntry> numbered) {
         if (closed) {
             throw new QuorateException(FailureFacts.of(Reason.CLOSED, "the client is closed"), false, null);
         }
-        Lane lane = lanes.computeIfAbsent(append.log(), Lane::new);
+        Lane lane = lanes.computeIfAbsent(key, _ -> new Lane(key, append.log()));
         String id = append.isCallersId() ? append.entry().id() : "";
         Optional<Loss> overtaken = lane.missing.reportToAppend(id, Thread.currentThread());
         if (overtaken.isPresent()) {
@@ -217,7 +230,7 @@ final class Producer {
 
     private void forgetIfIdle(Lane lane) {
         if (!lane.isSending && lane.backlog.hasSettled(lane.backlog.added()) && lane.missing.isEmpty()) {
-            lanes.remove(lane.log, lane);
+            lanes.remove(lane.key, lane);
         }
     }
 
@@ -309,8 +322,9 @@ final class Producer {
         throwLosses(pending);
     }
 
-    /** One log. At most one sender works on it, and only that one uses its appender and conditions. */
+    /** One log or named producer. At most one sender works on it, and only that one uses its appender and conditions. */
     private final class Lane {
+        private final String key;
         private final String log;
         private final ProducerBacklog backlog = new ProducerBacklog();
         private final MissingEntries missing = new MissingEntries(maxPending);
@@ -326,7 +340,8 @@ final class Producer {
         /** How many of the first appends the current call or an earlier one may have sent without learning their outcome. */
         private int inDoubt;
 
-        Lane(String log) {
+        Lane(String key, String log) {
+            this.key = key;
             this.log = log;
         }
 

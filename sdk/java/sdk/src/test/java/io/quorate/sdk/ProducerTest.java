@@ -91,6 +91,20 @@ class ProducerTest {
         producer.close(TimeLimit.none(), () -> {});
     }
 
+    @Test
+    void namedProducersOfOneLogDoNotWaitForEachOther() throws InterruptedException {
+        for (String name : List.of("a", "b")) {
+            var _ = new NamedProducer(
+                            log,
+                            LogProducer.opened(name, LogProducer.newSession(), 0),
+                            () -> producer.newLane("@log", name))
+                    .append(1, Event.of(""));
+        }
+        List<Call> atOnce = List.of(calls.take(), calls.take());
+        atOnce.forEach(call -> call.answer().complete(1));
+        assertThat(atOnce).map(Call::ids).containsExactlyInAnyOrder(List.of("a-1"), List.of("b-1"));
+    }
+
     /** Answers calls until they have carried this many entries. */
     private void accept(int count) throws InterruptedException {
         for (int end = entries.size() + count; entries.size() < end; ) {
@@ -233,7 +247,8 @@ class ProducerTest {
         Producer impatient = new Producer(new Answered(), Producer.MIN_BUFFER_BYTES, Duration.ZERO);
         NamedProducer named = new NamedProducer(
                 new Log(null, impatient, "@log", AppendConditions.NONE),
-                LogProducer.opened("copy", LogProducer.newSession(), 0));
+                LogProducer.opened("copy", LogProducer.newSession(), 0),
+                () -> impatient.newLane("@log", "copy"));
         Event large = Event.of(new byte[40_000]);
         named.append(1, large);
 

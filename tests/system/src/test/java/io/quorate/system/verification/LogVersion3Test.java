@@ -84,6 +84,16 @@ class LogVersion3Test {
             }
             assertThat(withKey.log(LOG).find("alice", unnamed.id())).contains(3L);
             assertThat(withKey.log(LOG).append(event(4)).join().index()).isEqualTo(4);
+
+            NamedProducer replay = byNode.log(LOG).producer("shop");
+            assertThat(replay.repeat(10, event(1)).join())
+                    .isEqualTo(new Appended(1, "shop-10", Appended.Status.REPEATED));
+            assertThatThrownBy(replay.repeat(12, event(9))::join).hasMessageContaining("other data");
+            assertThatThrownBy(byNode.log(LOG).producer("shop").repeat(11, event(2))::join)
+                    .hasMessageContaining("SEQUENCE_USED");
+            NamedProducer last = byNode.log(LOG).producer("shop");
+            assertThatIllegalArgumentException().isThrownBy(() -> last.repeat(13, event(5)));
+            assertThat(last.append(13, event(5)).join().index()).isEqualTo(5);
         }
     }
 

@@ -47,6 +47,11 @@ public final class LogProducer {
         return new LogProducer(ProducerNames.requireNamed(name), session, last);
     }
 
+    /** This producer as it was before its first entry, for repeating the entries that the log has. */
+    public LogProducer rewound() {
+        return new LogProducer(name, session, 0);
+    }
+
     public static ByteString newSession() {
         return ByteString.copyFrom(random(ProducerNames.SESSION_BYTES));
     }

@@ -82,6 +82,7 @@
     <jmdns.version>3.6.6</jmdns.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <json-schema.version>3.0.9</json-schema.version>
+    <kafka.version>4.4.0</kafka.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
   </properties>
   <dependencyManagement>
@@ -320,6 +321,11 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>kafka-connect</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>sdk-junit</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -511,6 +517,11 @@
         <version>${accp.version}</version>
         <classifier>linux-aarch_64</classifier>
         <scope>runtime</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>connect-api</artifactId>
+        <version>${kafka.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jmdns</groupId>
@@ -766,6 +777,7 @@
         <module>sdk/java/sdk</module>
         <module>sdk/java/shaded</module>
         <module>sdk/java/junit</module>
+        <module>sdk/java/kafka-connect</module>
         <module>tests/simulation</module>
         <module>tests/benchmarks</module>
         <module>tests/system</module>

@@ -114,6 +114,12 @@
       <artifactId>sdk-shaded</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- So that it is built before KafkaConnectTest, whose workers load it. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>kafka-connect</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>testkit</artifactId>
@@ -179,9 +185,11 @@
           <systemPropertyVariables>
             <distribution>${distribution}</distribution>
             <quorate>${distribution}/bin/quorate</quorate>
+            <kafka.version>${kafka.version}</kafka.version>
+            <kafka.plugin>${maven.multiModuleProjectDirectory}/sdk/java/kafka-connect/target/quorate-kafka-connect-${project.version}.jar</kafka.plugin>
           </systemPropertyVariables>
-          <!-- It has a second copy of our classes. -->
-          <classpathDependencyExcludes>io.quorate:sdk-shaded</classpathDependencyExcludes>
+          <!-- They have second copies of our classes. -->
+          <classpathDependencyExcludes>io.quorate:sdk-shaded,io.quorate:kafka-connect</classpathDependencyExcludes>
         </configuration>
         <executions>
           <execution>

@@ -3,6 +3,10 @@ package io.quorate.system.nightly.programs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import io.quorate.modules.log.BatchCalls;
+import io.quorate.modules.proto.LogV3Proto.Batch;
+import io.quorate.modules.proto.LogV3Proto.NewEntry;
 import io.quorate.network.http.TestAuthority;
 import io.quorate.network.http.TlsPaths;
 import io.quorate.node.cluster.InProcessCluster;
@@ -81,9 +85,11 @@ class KafkaConnectTest {
         worker = kafka.startWorker();
         alice.client().awaitStatus("/ready", 200);
         operate("log share +orders --retention 7d");
+        operate("log share +odd --writers bob --retention 7d");
         Stream.of("shapes", "first", "second").forEach(log -> operate("log share " + log + " --retention 1ms"));
-        operate("token create kafka --scope append:+orders,append:shapes,append:first,append:second --out "
+        operate("token create kafka --scope append:+orders,append:+odd,append:shapes,append:first,append:second --out "
                 + directory.resolve("kafka.token"));
+        operate("token create reader --scope read:+orders,read:+odd,read:shapes,read:first,read:second --out " + directory.resolve("reader.token"));
         quorate = Quorate.builder()
                 .urls(url)
                 .genesis(cluster.genesisFile())
@@ -137,7 +143,7 @@ class KafkaConnectTest {
                         ? Map.of("quorate.token", token())
                         : Map.of(
                                 "quorate.token.file",
-                                directory.resolve("kafka.token").toString(),
+                                directory.resolve("reader.token").toString(),
                                 "exactly.once.support",
                                 "required"));
         Stream.of(more).map(setting -> setting.split("=", 2)).forEach(pair -> all.put(pair[0], pair[1]));
@@ -194,8 +200,7 @@ class KafkaConnectTest {
     private List<String> awaitRecords(String topic, int count) throws InterruptedException {
         await(
                 count + " records in " + topic,
-                () -> Long.parseLong(kafka.ask("end", topic).getFirst()) >= count
-                        && kafka.ask("read", topic).size() >= count);
+                () -> kafka.ask("read", topic).size() >= count);
         return kafka.ask("read", topic);
     }
 
@@ -421,6 +426,40 @@ class KafkaConnectTest {
                 .map(record -> record.split("\\|")[2])
                 .containsExactly("1", "4", "5");
         call("DELETE", "gap", "");
+    }
+
+    @Test
+    void theSourceEmitsNoCiphertext() throws Exception {
+        kafka.ask("create", "odd", "2");
+        Log log = quorate.log("alice/+odd");
+        log.append(Event.of("x".repeat((56 << 10) - 1)).key("d")).join();
+        byte[] envelope = new byte[80];
+        envelope[0] = 1; // the version
+        envelope[4] = 1; // the generation
+        cluster.succeed(cluster.node("bob")
+                .submit(BatchCalls.batch(Batch.newBuilder()
+                        .setLog(log.name())
+                        .setGeneration(1)
+                        .addEntries(NewEntry.newBuilder().setData(ByteString.copyFrom(envelope)))
+                        .build())));
+        log.append("after").join();
+
+        Path outsider = directory.resolve("outsider.token");
+        operate("token create outsider --scope read --out " + outsider);
+        configure("outsider", settings("Source", "quorate.logs=alice/+odd", "quorate.topics=odd", "errors.tolerance=all", "quorate.token.file=" + outsider));
+        assertThat(awaitFailure("outsider")).contains("alice/+odd cannot be read", "token");
+        assertThat(kafka.ask("read", "odd")).isEmpty();
+        call("DELETE", "outsider", "");
+
+        configure("odd", settings("Source", "quorate.logs=alice/+odd", "quorate.topics=odd", "quorate.order=key",
+                "transaction.boundary=interval", "transaction.boundary.interval.ms=1000"));
+        String unreadable = awaitFailure("odd");
+        assertThat(unreadable).contains("entry 2 of alice/+odd, by bob, cannot be decrypted");
+        followAdvice("odd", unreadable);
+        assertThat(awaitRecords("odd", 2))
+                .map(record -> record.replaceAll("x{9,}|\\|quorate.*", ""))
+                .containsExactlyInAnyOrder("1|d|", "0|null|after");
+        call("DELETE", "odd", "");
     }
 
     @Test

@@ -26,6 +26,11 @@ type Config struct {
 	// TrustedNetwork allows tokens for http:// URLs outside loopback, where they are sent unencrypted. So does the
 	// environment variable QUORATE_CLIENT_TRUSTED_NETWORK=true.
 	TrustedNetwork bool
+
+	// TokenFunc gives the token for each request to a node that has neither Token nor TokenFile. It gets the node's URL,
+	// because a token is meant for the nodes of one member. It should keep a token until shortly before that expires, and
+	// must be safe for concurrent use.
+	TokenFunc func(ctx context.Context, url string) (string, error)
 }
 
 // A Client reads and writes at the nodes of one chain, and verifies their answers. It is safe for concurrent use.
@@ -36,7 +41,7 @@ type Config struct {
 // waits for as long as its node says, and is then repeated there.
 //
 // Besides the errors that it names, a method can fail with [ErrInvalid], [ErrHistoryChanged], a [*ProofError], an
-// [*RPCError], an [*HTTPError], or the error of its context, of a token file or source, or of a certificate.
+// [*RPCError], an [*HTTPError], or the error of its context, of a token file or function, or of a certificate.
 type Client struct {
 	verifier        *Verifier
 	nodes           []*node

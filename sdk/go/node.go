@@ -22,8 +22,6 @@ type Node struct {
 	URL       string // such as https://node.example.org:9944
 	Token     string
 	TokenFile string // a file with the token, which is read again for each request
-
-	TokenSource TokenSource // is asked for each request; see [TokenFunc]
 }
 
 // String returns the URL, so that printing a Node or a [Config] does not disclose the token.
@@ -37,8 +35,8 @@ func (n Node) check() (*url.URL, error) {
 		// The message omits the URL, which may contain a secret.
 		return nil, invalid("write a node's URL as http://HOST:PORT or https://HOST:PORT, with a name or a full IP address, " +
 			"a port from 1 to 65535, and without a user or password")
-	case n.waysToAuthenticate() > 1:
-		return nil, invalid("give only one of Token, TokenFile and TokenSource for %s", n)
+	case n.Token != "" && n.TokenFile != "":
+		return nil, invalid("give either Token or TokenFile for %s", n)
 	case n.Token != "":
 		if _, err := tokenIn(n.Token); err != nil {
 			return nil, invalid("the token for %s cannot be used: %v", n, err)
@@ -65,12 +63,13 @@ type node struct {
 	passes   passes
 
 	tokenFile tokenFile
+	tokenFunc func(ctx context.Context, url string) (string, error)
 }
 
 func newNode(given Node, config Config, chain Hash, answered *atomic.Bool) (*node, error) {
 	given.URL = trimmed(given.URL)
 	target, err := given.check()
-	if err == nil && given.waysToAuthenticate() > 0 {
+	if err == nil && (given.Token != "" || given.TokenFile != "" || config.TokenFunc != nil) {
 		err = checkSafeForToken(target, config.TrustedNetwork)
 	}
 	if err != nil {
@@ -81,7 +80,7 @@ func newNode(given Node, config Config, chain Hash, answered *atomic.Bool) (*nod
 		return nil, err
 	}
 	n := &node{Node: given, http: newConnections(proxy, config.TLS), chain: chain, answered: answered}
-	n.isOnly = len(config.Nodes) == 1
+	n.isOnly, n.tokenFunc = len(config.Nodes) == 1, config.TokenFunc
 	if proxy != nil {
 		n.route = " through the proxy " + proxy.Host
 	}

@@ -12,28 +12,6 @@ import (
 
 const maxTokenFileBytes = 65_536
 
-// A TokenSource gives the token for each request, so it should keep a token until shortly before that expires. It must
-// be safe for concurrent use.
-type TokenSource interface {
-	Token(ctx context.Context) (string, error)
-}
-
-// A TokenFunc is a function that serves as a [TokenSource].
-type TokenFunc func(ctx context.Context) (string, error)
-
-// Token calls f.
-func (f TokenFunc) Token(ctx context.Context) (string, error) { return f(ctx) }
-
-// waysToAuthenticate counts the fields that give a token.
-func (n Node) waysToAuthenticate() (count int) {
-	for _, isGiven := range []bool{n.Token != "", n.TokenFile != "", n.TokenSource != nil} {
-		if isGiven {
-			count++
-		}
-	}
-	return count
-}
-
 // token returns the token for one request, or "" if the node has none (client.md, Tokens that change).
 func (n *node) token(ctx context.Context) (string, error) {
 	switch {
@@ -41,8 +19,8 @@ func (n *node) token(ctx context.Context) (string, error) {
 		return tokenIn(n.Token)
 	case n.TokenFile != "":
 		return n.tokenFile.read(n.TokenFile)
-	case n.TokenSource != nil:
-		text, err := n.TokenSource.Token(ctx)
+	case n.tokenFunc != nil:
+		text, err := n.tokenFunc(ctx, n.URL)
 		if err == nil {
 			text, err = tokenIn(text)
 		}

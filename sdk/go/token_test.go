@@ -14,13 +14,14 @@ import (
 var longestToken = strings.Repeat("x", 16_384)
 
 // tokenWitness returns a function that makes a read, and gives the token that the node has received.
-func tokenWitness(t *testing.T, given Node) func() (string, error) {
+func tokenWitness(t *testing.T, config Config, given Node) func() (string, error) {
 	node, received := newChain("a").node("alice", nil), make(chan string, 16)
 	given.URL = serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		received <- strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer ")
 		node.ServeHTTP(w, r)
 	}))
-	client := connect(t, Config{Nodes: []Node{given}})
+	config.Nodes = []Node{given}
+	client := connect(t, config)
 	return func() (token string, err error) {
 		_, err = readAll(t, client)
 		for len(received) > 0 {
@@ -48,7 +49,7 @@ func TestOnlyTheAbsenceOfATokenKeepsTheLastOne(t *testing.T) {
 		check(t, os.Rename(data+"_new", data))
 	}
 	check(t, os.Symlink("..data/token", file))
-	read := tokenWitness(t, Node{TokenFile: file})
+	read := tokenWitness(t, Config{}, Node{TokenFile: file})
 	for _, step := range [][2]string{{"first", "first"}, {longestToken + "\r\n", longestToken}, {"\n", longestToken}} {
 		project(step[0])
 		equal(t, must(read()), step[1])
@@ -66,14 +67,14 @@ func TestOnlyTheAbsenceOfATokenKeepsTheLastOne(t *testing.T) {
 }
 
 func TestATokenInPlaceOfAPathIsInNoError(t *testing.T) {
-	sendsNothing(t, tokenWitness(t, Node{TokenFile: "xxxx"}), "cannot read the token file")
+	sendsNothing(t, tokenWitness(t, Config{}, Node{TokenFile: "xxxx"}), "cannot read the token file")
 }
 
-func TestATokenSourceIsAskedForEachRequest(t *testing.T) {
+func TestATokenFunctionIsAskedForEachRequest(t *testing.T) {
 	var text string
 	var failure error
-	source := TokenFunc(func(context.Context) (string, error) { return text, failure })
-	read := tokenWitness(t, Node{TokenSource: source})
+	config := Config{Genesis: testGenesis, TokenFunc: func(context.Context, string) (string, error) { return text, failure }}
+	read := tokenWitness(t, config, Node{})
 	for _, text = range []string{"first\n", longestToken} {
 		equal(t, must(read()), strings.TrimSpace(text))
 	}
@@ -84,11 +85,19 @@ func TestATokenSourceIsAskedForEachRequest(t *testing.T) {
 	failure = errors.New("the issuer is down")
 	matches(t, errorOf(read()), failure)
 
-	for _, node := range []Node{
-		{URL: "http://node.example", TokenSource: source},
-		{URL: "https://node.example", TokenSource: source, TokenFile: "token"},
-		{URL: "https://node.example", Token: longestToken + "x"},
-	} {
-		matches(t, errorOf(tokenOf(node)), ErrInvalid)
+	for _, node := range []Node{{URL: "http://node.example"}, {URL: "https://node.example", Token: longestToken + "x"}} {
+		config.Nodes = []Node{node}
+		matches(t, errorOf(NewClient(config)), ErrInvalid)
 	}
+}
+
+func TestATokenFunctionServesOnlyNodesWithoutAToken(t *testing.T) {
+	config := Config{TokenFunc: func(_ context.Context, url string) (string, error) { return "for-" + url, nil }}
+	equal(t, strings.HasPrefix(must(tokenWitness(t, config, Node{})()), "for-http://127.0.0.1:"), true)
+	equal(t, must(tokenWitness(t, config, Node{Token: "own"})()), "own")
+}
+
+func TestANodeNeedsNoKeysAndIsComparable(t *testing.T) {
+	members := map[Node]string{{"https://node.example", "token", ""}: "alice"}
+	equal(t, members[Node{URL: "https://node.example", Token: "token"}], "alice")
 }

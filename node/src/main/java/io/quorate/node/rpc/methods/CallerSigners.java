@@ -18,8 +18,6 @@ import java.util.stream.Stream;
 
 /** Chooses the key that signs a caller's write (rpc-access.md, Scopes). Thread-safe. */
 public final class CallerSigners {
-    private static final String NOT_OWNER = "NOT_OWNER";
-
     private final NodeService node;
     private final InstanceKeys keys;
 
@@ -103,13 +101,13 @@ public final class CallerSigners {
             throws RpcException {
         MemberInstance registered = MemberInstance.find(state, instance)
                 .orElseThrow(() -> noKey(
-                        "NOT_REGISTERED",
+                        NodeReason.NOT_REGISTERED.name(),
                         instance,
                         "is not registered: ask the node's operator to register it ("
                                 + MemberInstance.registerCommand(instance, false, prefixes) + ")"));
         if (registered.revoked()) {
             throw noKey(
-                    NOT_OWNER,
+                    NodeReason.NOT_OWNER.name(),
                     instance,
                     "is revoked: ask the node's operator to give it a new key ("
                             + MemberInstance.registerCommand(instance, true, Stream.empty()) + ")");
@@ -123,7 +121,7 @@ public final class CallerSigners {
         return keys.find(instance, registered.key())
                 .or(() -> delegateKey(state, instance, mayDelegate))
                 .orElseThrow(() -> noKey(
-                        NOT_OWNER,
+                        NodeReason.NOT_OWNER.name(),
                         instance,
                         "has a key that is not on this node, and no delegate with its prefixes here: ask this node's"
                                 + " operator to run quorate instance register " + Names.local(instance)
@@ -155,7 +153,7 @@ public final class CallerSigners {
                                 instance, true, Stream.concat(prefixes.stream(), Stream.of(Names.local(name))))
                 : ": no prefix reaches another member's names";
         return SignedCalls.refused(
-                NOT_OWNER,
+                NodeReason.NOT_OWNER.name(),
                 "instance " + Quoted.of(instance) + " may not write " + Quoted.of(name) + ", because " + reason
                         + remedy);
     }

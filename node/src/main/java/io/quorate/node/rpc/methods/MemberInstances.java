@@ -97,7 +97,7 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
         var _ = operatorsMember(name);
         MemberInstance original = MemberInstance.find(node.blocks().state(), name)
                 .orElseThrow(() -> SignedCalls.refused(
-                        "NOT_REGISTERED",
+                        NodeReason.NOT_REGISTERED.name(),
                         "instance \"" + name + "\" is not registered: register it with its prefixes first ("
                                 + MemberInstance.registerCommand(name, false, Stream.of("PREFIX")) + ")"));
         requireActiveWith(name, original, prefixes);

@@ -148,7 +148,7 @@ final class OwnerRequestMethods {
         }
         if (!objections.isEmpty()) {
             throw RpcError.of(ErrorCode.TRANSACTION_REFUSED, String.join("; also, ", objections))
-                    .with("code", "PROPOSAL_REFUSED")
+                    .with("code", NodeReason.PROPOSAL_REFUSED.name())
                     .asException();
         }
     }

@@ -267,11 +267,12 @@ final class ReceiptMethods {
         Transaction transaction = found.block().transactions().get(found.index());
         if (transaction.size() > Transaction.MAX_BYTES) {
             throw noContent(
-                    "TOO_LARGE",
+                    NodeReason.TOO_LARGE.name(),
                     "the transaction has more than the " + Transaction.MAX_BYTES + " bytes that a receipt can hold");
         }
         if (TransactionGate.withholds(gates, transaction, found.result())) {
-            throw noContent("WITHHELD", "the transaction failed, and its calls may disclose a secret early");
+            throw noContent(
+                    NodeReason.WITHHELD.name(), "the transaction failed, and its calls may disclose a secret early");
         }
         return transaction;
     }
@@ -304,14 +305,14 @@ final class ReceiptMethods {
     }
 
     private static RpcException notProvable(TransactionId id, Absence why) {
-        String code = "EXECUTED";
+        String code = NodeReason.EXECUTED.name();
         String message = "transaction " + id + " was executed, but its block was pruned on this node";
         if (why instanceof Absence.TooEarly) {
-            code = "TOO_EARLY";
+            code = NodeReason.TOO_EARLY.name();
             message = "transaction " + id
                     + " may still execute, or expired less than two minutes ago in block time: retry later";
         } else if (why instanceof Absence.TooLate) {
-            code = "TOO_LATE";
+            code = NodeReason.TOO_LATE.name();
             message = "too late to prove that transaction " + id
                     + " never executed: the proof is only available until ten minutes after its expiry";
         }
@@ -338,7 +339,7 @@ final class ReceiptMethods {
     private static RpcException unavailable(Unavailable why, Height height) {
         if (why instanceof Built.Impossible impossible) {
             return RpcError.of(ErrorCode.NOT_FOUND, impossible.reason())
-                    .with("code", "UNPROVABLE")
+                    .with("code", NodeReason.UNPROVABLE.name())
                     .asException();
         }
         return StateReads.stale("no certificate is stored yet for block " + height)

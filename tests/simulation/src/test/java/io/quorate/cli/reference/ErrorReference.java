@@ -4,8 +4,11 @@ import static java.util.stream.Collectors.joining;
 
 import io.quorate.api.application.Applications;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.apps.log.node.LogReason;
 import io.quorate.chain.ChainFailures;
 import io.quorate.chain.module.FailureReason;
+import io.quorate.node.rpc.RpcReason;
+import io.quorate.node.rpc.methods.NodeReason;
 import io.quorate.protocol.types.RejectionCode;
 import java.util.HashSet;
 import java.util.List;
@@ -15,7 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Renders exit statuses, RPC errors, refusals and the failure codes of the built-in modules. */
+/** Renders exit statuses, RPC errors, refusals, the codes of methods and the failure codes of the built-in modules. */
 final class ErrorReference {
     private ErrorReference() {}
 
@@ -35,6 +38,9 @@ final class ErrorReference {
                 Stream.of(RejectionCode.values())
                         .map(code -> item(code.name(), code.meaning()))
                         .collect(joining("\n")),
+                "reasons",
+                Markdown.paragraphs(
+                        reasons("Any method", NodeReason.values()), reasons("The methods of logs", LogReason.values())),
                 "failures",
                 failures());
     }
@@ -45,6 +51,14 @@ final class ErrorReference {
                 command.usageMessage().exitCodeList().entrySet().stream()
                         .map(status -> "(" + status.getKey() + ") " + status.getValue())
                         .collect(joining(" ")));
+    }
+
+    private static String reasons(String title, RpcReason[] reasons) {
+        return Markdown.paragraphs(
+                "### " + title,
+                Stream.of(reasons)
+                        .map(reason -> item(reason.name(), reason.meaning()))
+                        .collect(joining("\n")));
     }
 
     private static String failures() {

@@ -7,7 +7,12 @@ import io.quorate.node.rpc.RpcHarness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +60,36 @@ class ReferenceTest {
                         .flatMap(method -> method.at("/params/0/schema/enum").valueStream()))
                 .isNotEmpty()
                 .allMatch(topic -> template.contains("- `" + topic.asString() + "`:"));
+    }
+
+    /** The generator cannot see a code that a method writes as a text. */
+    @Test
+    void methodsTakeTheirErrorCodesFromDefinitions() throws IOException {
+        // The exceptions are a method of HTTP and a placeholder in a command.
+        Pattern code = Pattern.compile("\"(?!POST\"|PREFIX\")[A-Z][A-Z_]{3,}\"");
+        Map<Path, List<String>> texts = new TreeMap<>();
+        for (String module : List.of("node", "apps")) {
+            try (Stream<Path> files = Files.walk(Path.of("../..", module))) {
+                for (Path file : files.filter(any -> any.toString().matches(".*/src/main/.*[.]java"))
+                        .toList()) {
+                    String source = Files.readString(file);
+                    if (source.contains("RpcError.of(") || source.contains("SignedCalls.refused(")) {
+                        texts.put(
+                                file,
+                                code.matcher(source)
+                                        .results()
+                                        .map(MatchResult::group)
+                                        .toList());
+                    }
+                }
+            }
+        }
+
+        assertThat(texts)
+                .isNotEmpty()
+                .allSatisfy((file, codes) -> assertThat(codes)
+                        .as("codes in %s that need a constant of an RpcReason", file)
+                        .isEmpty());
     }
 
     private Map<String, String> sections(String page) {

@@ -228,7 +228,7 @@ record Appending(
 
     private RpcError numberUsed() {
         RpcError error =
-                RpcError.of(ErrorCode.NOT_FOUND, LogAnswers.SEQUENCE_USED).with("code", "SEQUENCE_USED");
+                RpcError.of(ErrorCode.NOT_FOUND, LogAnswers.SEQUENCE_USED).with("code", LogReason.SEQUENCE_USED.name());
         return earlier()
                 .lastOf(template.getNumbering())
                 .map(last -> error.with("lastSequence", last))

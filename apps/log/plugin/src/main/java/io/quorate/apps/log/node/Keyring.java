@@ -23,7 +23,6 @@ import java.util.function.Function;
 /** The reader key of a node, and the secrets that it has unwrapped. Thread-safe. */
 final class Keyring {
 
-    static final String NO_READER_KEY = "NO_READER_KEY";
     static final String HOW_TO_GET_THE_KEY =
             "restore it from a backup, or copy it from another node of the member with quorate key export and import; if it is lost, run quorate log key --replace";
 
@@ -82,7 +81,7 @@ final class Keyring {
 
     private static RpcException noKey(String message) {
         return RpcError.of(ErrorCode.NO_INSTANCE_KEY, message)
-                .with("code", NO_READER_KEY)
+                .with("code", LogReason.NO_READER_KEY.name())
                 .asException();
     }
 

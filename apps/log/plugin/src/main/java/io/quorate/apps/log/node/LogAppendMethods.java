@@ -243,7 +243,7 @@ record LogAppendMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
                             ErrorCode.NO_INSTANCE_KEY,
                             "this node signs for " + own.orElse("no member") + ": use a node of "
                                     + demanded.map(QuotedName::shown).orElse("your member"))
-                    .with("code", "OTHER_MEMBER")
+                    .with("code", LogReason.OTHER_MEMBER.name())
                     .asException();
         }
         return own.get();

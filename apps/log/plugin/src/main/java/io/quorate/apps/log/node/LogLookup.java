@@ -66,7 +66,7 @@ record LogLookup(NodeService node, CallerNames names, Keyring keys, LogTraffic t
     ModuleSpec requireModule(ReadableState state) throws RpcException {
         return module(state)
                 .orElseThrow(() -> RpcError.of(ErrorCode.NOT_FOUND, LogAnswers.NO_MODULE)
-                        .with("code", "NO_LOG_MODULE")
+                        .with("code", LogReason.NO_LOG_MODULE.name())
                         .asException());
     }
 
@@ -77,7 +77,7 @@ record LogLookup(NodeService node, CallerNames names, Keyring keys, LogTraffic t
     static void requireTerms(ModuleSpec module) throws RpcException {
         if (!hasTerms(module)) {
             throw RpcError.of(ErrorCode.NOT_FOUND, LogAnswers.OLD_MODULE)
-                    .with("code", "OLD_LOG_MODULE")
+                    .with("code", LogReason.OLD_LOG_MODULE.name())
                     .asException();
         }
     }
@@ -94,7 +94,7 @@ record LogLookup(NodeService node, CallerNames names, Keyring keys, LogTraffic t
 
     static RpcException noBatches() {
         return RpcError.of(ErrorCode.NOT_FOUND, LogAnswers.NO_BATCHES)
-                .with("code", "OLD_LOG_MODULE")
+                .with("code", LogReason.OLD_LOG_MODULE.name())
                 .asException();
     }
 
@@ -149,7 +149,7 @@ record LogLookup(NodeService node, CallerNames names, Keyring keys, LogTraffic t
             throw RpcError.of(
                             ErrorCode.NOT_FOUND,
                             "entry " + index + " was trimmed: the log now begins at index " + head.getOldest())
-                    .with("code", "TRIMMED")
+                    .with("code", LogReason.TRIMMED.name())
                     .with("oldest", head.getOldest())
                     .asException();
         }

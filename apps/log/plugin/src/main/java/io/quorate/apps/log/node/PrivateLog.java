@@ -209,7 +209,7 @@ final class PrivateLog {
                         problem + ": ask another reader to run quorate log share " + log + " --grant " + member
                                 + later.map(index -> ", or read from index " + index)
                                         .orElse(""))
-                .with("code", "NOT_GRANTED");
+                .with("code", LogReason.NOT_GRANTED.name());
         return later.map(index -> error.with("readableFrom", index))
                 .orElse(error)
                 .asException();

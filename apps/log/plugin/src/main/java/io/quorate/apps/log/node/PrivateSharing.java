@@ -94,7 +94,7 @@ record PrivateSharing(RpcRegistry rpc, Keyring keys, Caller caller, Share terms,
                             ErrorCode.NOT_FOUND,
                             "nothing was changed, because there is no reader key of " + String.join(", ", missing)
                                     + " yet: repeat the call once the member's node runs, or ask its operator to run quorate log key")
-                    .with("code", Keyring.NO_READER_KEY)
+                    .with("code", LogReason.NO_READER_KEY.name())
                     .asException();
         }
         List<String> rekeyed = before.getReadersList().stream()
@@ -139,7 +139,7 @@ record PrivateSharing(RpcRegistry rpc, Keyring keys, Caller caller, Share terms,
                             ErrorCode.NOT_FOUND,
                             reader
                                     + " has published an invalid reader key: leave it out, or ask its operator to run quorate log key --replace")
-                    .with("code", Keyring.NO_READER_KEY)
+                    .with("code", LogReason.NO_READER_KEY.name())
                     .asException();
         }
     }

@@ -193,7 +193,12 @@ public final class JsonRpc {
 
     /** Answers a body with this error without parsing it. */
     public static CompletableFuture<Optional<byte[]>> refuseUnread(RpcError error) {
-        return CompletableFuture.completedFuture(Optional.of(RpcJson.write(failure(NO_ID, error))));
+        return CompletableFuture.completedFuture(Optional.of(refusal(error)));
+    }
+
+    /** The response to a body that was not read. */
+    public static byte[] refusal(RpcError error) {
+        return RpcJson.write(failure(NO_ID, error));
     }
 
     /** Runs a call or refuses it. */

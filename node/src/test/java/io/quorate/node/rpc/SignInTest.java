@@ -107,6 +107,7 @@ class SignInTest {
     private HttpResponse<String> post(String bearer, String body) {
         return rpc.send(rpc.request("/")
                 .header("Authorization", "Bearer " + bearer)
+                .header("Prefer", "status-503")
                 .POST(BodyPublishers.ofString(body))
                 .build());
     }
@@ -243,7 +244,7 @@ class SignInTest {
         start("");
         String jwt = issuer.jwt(claims -> claims.expirationTime(in(200_000)));
         await(() -> jwts.headroom().isShort());
-        assertThat(answer(jwt)).startsWith("503");
+        assertThat(answer(jwt)).startsWith("503").contains("\"code\":-32005", "\"lagging\":true");
 
         issuer.isDown = false;
         awaitStatus(jwt, 200);
@@ -280,7 +281,7 @@ class SignInTest {
         create("other", "sub=other");
 
         assertThat(sent).isBetween(20, 800);
-        assertThat(answer("a.b.c")).startsWith("503 too many");
+        assertThat(answer("a.b.c")).startsWith("503").contains("too many");
         assertThat(answer(jwt)).startsWith("200");
         assertThat(issuer.fetches).hasSize(1);
     }

@@ -4,11 +4,14 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.api.rpc.ErrorCode;
 import io.quorate.network.http.HostNames;
 import io.quorate.network.http.HttpAnswer;
 import io.quorate.network.http.HttpHead;
 import io.quorate.node.metrics.RpcMetrics;
+import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.RpcConfig;
+import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.access.Tokens;
@@ -115,13 +118,13 @@ final class AccessPolicy {
         }
         Optional<Tokens.Entry> known = known(sent);
         if (known.isPresent()) {
-            return deny(known.get(), Optional.empty());
+            return deny(head, known.get(), Optional.empty());
         }
         return switch (verdict(head, sent).orElse(null)) {
-            case JwtVerdict.Selects valid -> deny(valid.token(), valid.subject());
+            case JwtVerdict.Selects valid -> deny(head, valid.token(), valid.subject());
             case JwtVerdict.Inadmissible denied ->
                 deny(denied.reason(), denied.text()).of(Optional.empty(), denied.subject());
-            case JwtVerdict.Postponed postponed -> retry(postponed.text());
+            case JwtVerdict.Postponed postponed -> retry(head, postponed.text());
             case null ->
                 deny(
                         "unknown",
@@ -129,10 +132,10 @@ final class AccessPolicy {
         };
     }
 
-    private Turndown deny(Tokens.Entry token, Optional<String> subject) {
+    private Turndown deny(HttpHead head, Tokens.Entry token, Optional<String> subject) {
         return whyInvalid(token)
                 .map(invalid -> deny(invalid.label(), invalid.withAdvice()))
-                .orElseGet(() -> retry("the token has just become valid: retry"))
+                .orElseGet(() -> retry(head, "the token has just become valid: retry"))
                 .of(Optional.of(token), subject);
     }
 
@@ -143,10 +146,14 @@ final class AccessPolicy {
         return new Turndown(answer, reason, Optional.empty(), Optional.empty());
     }
 
-    private static Turndown retry(String text) {
-        HttpAnswer answer =
-                HttpAnswer.text(HttpResponseStatus.SERVICE_UNAVAILABLE, text).with("Retry-After", "1");
-        return new Turndown(answer, "jwt_unchecked", Optional.empty(), Optional.empty());
+    /** A bare status 503 could be a proxy's, and would leave the outcome of a write unknown. Clients repeat a call after this error. */
+    private static Turndown retry(HttpHead head, String text) {
+        HttpAnswer answer = head.method().equals(HttpMethod.POST)
+                ? HttpAnswer.json(
+                        CallStatus.ofRefusal(head),
+                        JsonRpc.refusal(RpcError.of(ErrorCode.OVERLOADED, text).with("lagging", true)))
+                : HttpAnswer.text(HttpResponseStatus.SERVICE_UNAVAILABLE, text);
+        return new Turndown(answer.with("Retry-After", "1"), "jwt_unchecked", Optional.empty(), Optional.empty());
     }
 
     /** Empty if the caller has not sent exactly one JWT. */

@@ -73,8 +73,8 @@ public final class StartupServer implements AutoCloseable {
         public CompletableFuture<HttpAnswer> serve(HttpHead head, byte[] body) {
             if (head.path().equals("/") && head.method().equals(HttpMethod.POST)) {
                 // This error tells a client that its call had no effect, so it may send even a write to another node.
-                return JsonRpc.refuseUnread(RpcError.of(ErrorCode.OVERLOADED, reason.get()))
-                        .thenApply(json -> HttpAnswer.json(CallStatus.ofRefusal(head), json.orElseThrow()));
+                return CompletableFuture.completedFuture(HttpAnswer.json(
+                        CallStatus.ofRefusal(head), JsonRpc.refusal(RpcError.of(ErrorCode.OVERLOADED, reason.get()))));
             }
             return CompletableFuture.completedFuture(
                     switch (head.path()) {

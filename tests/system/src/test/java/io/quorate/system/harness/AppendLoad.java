@@ -64,7 +64,7 @@ public final class AppendLoad implements BurstLoad {
     public void prepare() throws IOException, InterruptedException {
         List<TestNode> validators = network.validators();
         for (String language : languages) {
-            drivers.add(new PackageDriver(language, network, validators.get(drivers.size() % validators.size())));
+            drivers.add(PackageDriver.of(language, network, validators.get(drivers.size() % validators.size())));
         }
         for (String name : followed) {
             List<TestNode> nodes = name.equals("validators")

@@ -15,15 +15,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** A process in which the package of one language appends to the shared log at one validator, and follows it, verified, at all. */
-final class PackageDriver implements AutoCloseable {
+/** A process in which the package of one language appends to a log, and follows it, verified. */
+public final class PackageDriver implements AutoCloseable {
     private final String language;
     private final Process process;
     private final Writer input;
     private final Path out;
     private final Path err;
 
-    PackageDriver(String language, TestNetwork network, TestNode writesAt) throws IOException, InterruptedException {
+    /** Appends to the shared log at one validator, and follows it at all. */
+    static PackageDriver of(String language, TestNetwork network, TestNode writesAt)
+            throws IOException, InterruptedException {
         NetworkFiles files = network.files();
         List<String> command = new ArrayList<>(ClientPackages.driver(language, files.directory()));
         command.addAll(List.of(
@@ -33,9 +35,14 @@ final class PackageDriver implements AutoCloseable {
                 "--write=" + writesAt.url(),
                 "--token-file=" + files.sharedToken()));
         network.validators().forEach(node -> command.add("--read=" + node.url() + "," + files.sharedToken()));
+        return new PackageDriver(language, command, files.directory());
+    }
+
+    /** Starts a driver, whose output goes to files in the directory. */
+    public PackageDriver(String language, List<String> command, Path directory) throws IOException {
         this.language = language;
-        this.out = files.directory().resolve(language + ".out");
-        this.err = files.directory().resolve(language + ".err");
+        this.out = directory.resolve(language + ".out");
+        this.err = directory.resolve(language + ".err");
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(err.toFile());
         builder.environment().put("no_proxy", "*");
@@ -48,7 +55,7 @@ final class PackageDriver implements AutoCloseable {
     }
 
     /** Returns the index of the entry, however long the nodes take. */
-    long append(String id, String data) throws IOException, InterruptedException {
+    public long append(String id, String data) throws IOException, InterruptedException {
         input.write(id + " " + data + "\n");
         input.flush();
         await("the append of " + id, () -> answer(id).isPresent());
@@ -63,7 +70,7 @@ final class PackageDriver implements AutoCloseable {
     }
 
     /** Waits until the follower has read as many entries as these ids, and fails unless it has read these. */
-    void check(List<String> ids) throws InterruptedException {
+    public void check(List<String> ids) throws InterruptedException {
         await("the entries of the follower", () -> lines("read").size() >= ids.size());
         assertThat(lines("read"))
                 .as("what the package for %s has read", language)
@@ -72,8 +79,13 @@ final class PackageDriver implements AutoCloseable {
                         .toList());
     }
 
+    /** Its standard error, where it reports the errors after which it has tried again. */
+    public String err() {
+        return read(err);
+    }
+
     /** The whole lines that begin with a word, without it. */
-    private List<String> lines(String word) {
+    public List<String> lines(String word) {
         String text = read(out);
         return text.substring(0, text.lastIndexOf('\n') + 1)
                 .lines()
@@ -82,7 +94,8 @@ final class PackageDriver implements AutoCloseable {
                 .toList();
     }
 
-    private void await(String what, Await.Condition condition) throws InterruptedException {
+    /** Waits until a condition holds, and fails if the driver ends. */
+    public void await(String what, Await.Condition condition) throws InterruptedException {
         Await.until(what + " in " + language, () -> read(err), () -> {
             assertThat(process.isAlive())
                     .withFailMessage(() -> "the driver for " + language + " has ended: " + read(err))

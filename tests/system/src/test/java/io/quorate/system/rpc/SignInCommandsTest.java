@@ -111,9 +111,9 @@ class SignInCommandsTest {
                                 .status())
                         .isEqualTo(401);
                 assertThat(rpc.with(jwt(JWSAlgorithm.RS256, signer, Map.of("iss", hanging)))
-                                .post(append)
-                                .status())
-                        .isEqualTo(503);
+                                .postOnce(append)
+                                .body())
+                        .contains("has not got the JWT's key");
             }
             List<String> lines = Files.readAllLines(directory.resolve("access/access.log"));
             assertThat(lines)

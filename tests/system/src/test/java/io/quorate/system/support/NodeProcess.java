@@ -80,6 +80,11 @@ public final class NodeProcess implements AutoCloseable {
         return new NodeProcess(builder.start(), out, err);
     }
 
+    /** Writes a line to its standard input. */
+    public void send(String line) throws IOException {
+        process.outputWriter().append(line).append('\n').flush();
+    }
+
     public long pid() {
         return process.pid();
     }

@@ -119,7 +119,8 @@ public final class Rpc {
         return answer.at("/error/data/lagging").asBoolean();
     }
 
-    private Answer postOnce(String body) throws IOException, InterruptedException {
+    /** Sends a body once, whatever the answer is. */
+    public Answer postOnce(String body) throws IOException, InterruptedException {
         return send(HttpRequest.newBuilder(url)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body)));

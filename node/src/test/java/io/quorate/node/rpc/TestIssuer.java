@@ -31,11 +31,11 @@ import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 
 /** An OpenID provider on loopback that publishes its keys, and signs whatever a test wants. */
-final class TestIssuer implements AutoCloseable {
-    static final String AUDIENCE = "quorate:acme";
+public final class TestIssuer implements AutoCloseable {
+    public static final String AUDIENCE = "quorate:acme";
 
     final ECKey key = newKey("first");
-    final String url;
+    public final String url;
 
     /** The header Authorization of each request for the keys. */
     final List<String> fetches = new CopyOnWriteArrayList<>();
@@ -46,7 +46,7 @@ final class TestIssuer implements AutoCloseable {
 
     private final HttpServer server;
 
-    TestIssuer(Optional<SSLContext> tls) throws IOException, JOSEException {
+    public TestIssuer(Optional<SSLContext> tls) throws IOException, JOSEException {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         server = tls.isPresent() ? HttpsServer.create(address, 0) : HttpServer.create(address, 0);
         tls.ifPresent(context -> ((HttpsServer) server).setHttpsConfigurator(new HttpsConfigurator(context)));
@@ -97,7 +97,7 @@ final class TestIssuer implements AutoCloseable {
                 .expirationTime(in(600));
     }
 
-    String jwt(UnaryOperator<JWTClaimsSet.Builder> change) throws JOSEException {
+    public String jwt(UnaryOperator<JWTClaimsSet.Builder> change) throws JOSEException {
         return signed(key, change.apply(claims()));
     }
 

@@ -117,6 +117,7 @@ type RPCError struct {
 		Code             string // such as VALUE_MISMATCH, NO_SUCH_KEY, TERMS_CHANGED or NOT_OWNER
 		TxID             string // in hex, if the node has sent a transaction
 		Parameter        string // the parameter that was refused
+		LeftOut          string // after a timeout, why the leaders leave the transaction out, if the node knows
 		Lagging          bool   // whether the node is catching up
 		RetryAfterMillis int64
 		ReadableFrom     int64 // with NOT_GRANTED, the next index that the node can decrypt; 0 if there is none

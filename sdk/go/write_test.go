@@ -1,6 +1,7 @@
 package quorate
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -45,6 +46,18 @@ func TestAnAppendWhoseOutcomeStaysUnknownSaysHowToRepeatIt(t *testing.T) {
 	options := &AppendOptions{ID: unknown.ID, Member: unknown.Member}
 	equal(t, must(client.Append(t.Context(), testLog, []byte("a"), options)).Repeated, true)
 	equal(t, bob.writes.Load(), 0)
+}
+
+func TestAnAppendThatIsLeftOutHasAnUnknownOutcomeAndSaysWhy(t *testing.T) {
+	t.Parallel()
+	late := rpcError(codeNotFinalInTime, "")
+	if err := json.Unmarshal([]byte(`{"leftOut":"its module is faulty"}`), &late.Data); err != nil {
+		t.Fatal(err)
+	}
+	client := connect(t, brief, newChain().node("alice", on("log.append", always(late))))
+	err := errorOf(client.Append(t.Context(), testLog, []byte("a"), nil))
+	equal(t, is[*OutcomeUnknownError](err), true)
+	equal(t, as[*RPCError](t, err).Data.LeftOut, "its module is faulty")
 }
 
 func TestALaterRefusalDoesNotHideThatAnAppendIsPending(t *testing.T) {

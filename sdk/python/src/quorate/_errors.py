@@ -169,6 +169,8 @@ class RpcError(QuorateError):
 
     `code` is its number, `data` its details, and `reason` is `data.code`, such as `NOT_OWNER`, or else None.
 
+    After a timeout, `left_out` says why the leaders leave the transaction out, if the node knows. It may still execute.
+
     A private log adds the reasons `NOT_A_READER`, `NO_READER_KEY` and `NOT_GRANTED`. With the last one,
     `data["readableFrom"]` is the next index that the node can decrypt.
     """
@@ -178,6 +180,7 @@ class RpcError(QuorateError):
         self.code = code
         self.data = data
         self.reason: str | None = data["code"] if isinstance(data.get("code"), str) else None
+        self.left_out: str | None = data["leftOut"] if isinstance(data.get("leftOut"), str) else None
 
 
 class ValueMismatchError(RpcError):

@@ -50,6 +50,14 @@ def test_an_unknown_outcome_says_how_to_repeat_the_append(serve: Serve, connect:
     assert alice.methods.count("system.identity") == 1
 
 
+def test_a_write_that_is_left_out_has_an_unknown_outcome_and_says_why(serve: Serve, connect: Clients) -> None:
+    late = error(NOT_FINAL_IN_TIME, leftOut="its module is faulty")
+    with pytest.raises(quorate.OutcomeUnknownError) as raised:
+        connect(serve(except_for("kv.put", lambda _: late, Chain().node()))).store.put("alice/colour", "blue")
+    assert isinstance(raised.value.cause, quorate.RpcError)
+    assert raised.value.cause.left_out == "its module is faulty"
+
+
 def test_a_later_refusal_does_not_hide_an_unknown_outcome(serve: Serve, connect: Clients) -> None:
     node = Chain().node()
     refusing = serve(except_for("log.append", lambda _: error(FAILED, code="NOT_OWNER"), node))

@@ -71,6 +71,8 @@ export abstract class RequestError extends QuorateError {
 export class RpcError extends RequestError {
   override name = "RpcError";
   readonly transient: boolean;
+  /** With `NOT_FINAL_IN_TIME`, why the leaders leave the transaction out, if the node knows. It may still execute. */
+  readonly leftOut?: string;
   constructor(
     readonly code: RpcCode,
     message: string,
@@ -78,6 +80,7 @@ export class RpcError extends RequestError {
   ) {
     super(`${RpcCode[code] ?? code}: ${message}`);
     this.transient = TRANSIENT_CODES.includes(code) || TRANSIENT_REASONS.some((reason) => reason === data.code);
+    if (typeof data.leftOut === "string") this.leftOut = data.leftOut;
   }
 }
 

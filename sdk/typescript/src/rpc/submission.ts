@@ -9,17 +9,20 @@ import { boolean, bytes, list, map, oneOf, openObject, optional, text, uint31, u
  * - `pending`: it may still execute. Submit the same transaction again.
  * - `pruned`: it executed, but this node no longer knows whether it succeeded.
  * - `unknown`: it may have executed. Ask another node.
+ *
+ * `leftOut` says why the leaders have left the transaction out of their blocks, if the node has seen them do so.
  */
 export type Submission =
   | { status: "succeeded"; height: bigint; results: OperationResult[] }
   | { status: "failed"; height: bigint; operation: number; module: string; code: string; message?: string }
-  | { status: "pending" | "expired" | "pruned" | "unknown" };
+  | { status: "pending" | "expired" | "pruned" | "unknown"; leftOut?: string };
 
 const WITHOUT_RESULT = { EXECUTED: "pruned", PENDING: "pending", EXPIRED: "expired", UNKNOWN: "unknown" } as const;
 
 const summary = openObject({
   status: oneOf("EXECUTED", "PENDING", "EXPIRED", "UNKNOWN"),
   receipt: optional(openObject({ ok: boolean })),
+  leftOut: optional(text),
 });
 const result = map(bytes, (encoded) => fromBinary(OperationResultSchema, encoded));
 const success = openObject({ height: uint63, receipt: openObject({ results: list(result) }) });
@@ -30,7 +33,10 @@ const failure = openObject({
 
 export const submission: Shape<Submission> = (json, path) => {
   const answer = summary(json, path);
-  if (answer.status !== "EXECUTED" || !answer.receipt) return { status: WITHOUT_RESULT[answer.status] };
+  if (answer.status !== "EXECUTED" || !answer.receipt) {
+    const { status, leftOut } = answer;
+    return { status: WITHOUT_RESULT[status], ...(leftOut !== undefined && { leftOut }) };
+  }
   if (answer.receipt.ok) {
     const { height, receipt } = success(json, path);
     return { status: "succeeded", height, ...receipt };

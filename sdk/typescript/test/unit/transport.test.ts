@@ -183,6 +183,18 @@ test("a transaction that stays pending is repeated at another node", async (t) =
   assert.deepEqual(await client.submit(TRANSACTION), { status: "expired" });
 });
 
+test("a transaction that is left out is not taken for executed, and the caller learns why", async (t) => {
+  const leftOut = "its module is faulty";
+  const { client } = await clientOf(t, {
+    "tx.submit": { result: { status: "PENDING", leftOut } },
+    "tx.wait": { result: { status: "EXPIRED", leftOut } },
+    "kv.put": { error: { code: -32002, message: "late", data: { leftOut } } },
+  });
+  assert.deepEqual(await client.submit(TRANSACTION), { status: "pending", leftOut });
+  assert.deepEqual(await client.wait({ ...TRANSACTION, id: "00".repeat(32) }), { status: "expired", leftOut });
+  await assert.rejects(client.call("kv.put", { key: "colour", value: "blue" }), { outcomeUnknown: true, leftOut });
+});
+
 test("a node that reports a huge height or time does not block the client", async (t) => {
   const header = (fill: number) => ({ result: { header: toHex(new Uint8Array(268).fill(fill)) } });
   const liar = { "kv.get": { result: { asOf: { height: 2 ** 52 } } }, "chain.head": header(1) };

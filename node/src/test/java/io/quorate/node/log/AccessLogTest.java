@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.json.Json;
+import io.quorate.node.cluster.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -100,9 +101,10 @@ class AccessLogTest {
             Files.createDirectory(file);
             assertThatThrownBy(this::open).hasMessageContaining("--access-log");
             log.add(log.line());
-            while (!log.headroom().isShort()) {
-                Thread.sleep(20);
-            }
+            Await.until(
+                    "the loss",
+                    () -> log.headroom().toString(),
+                    () -> log.headroom().isShort());
             Files.delete(file);
             log.add(log.line().put("calls", 1));
         }

@@ -2,6 +2,7 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.cluster.Await;
 import io.quorate.node.log.AccessLog;
 import io.quorate.node.rpc.access.Tokens;
 import java.io.IOException;
@@ -131,9 +132,10 @@ class AccessLinesTest {
                             URI.create("ws://127.0.0.1:" + rpc.server.address().getPort()), new WebSocket.Listener() {})
                     .get();
             socket.sendText(call("token.list", "[]"), true).get();
-            while (Files.size(directory.resolve("access.log")) == 0) {
-                Thread.sleep(20);
-            }
+            Await.until(
+                    "the line",
+                    () -> "",
+                    () -> directory.resolve("access.log").toFile().length() > 0);
             socket.abort();
         }
 

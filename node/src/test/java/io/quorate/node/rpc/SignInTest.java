@@ -15,6 +15,7 @@ import com.nimbusds.jwt.PlainJWT;
 import io.quorate.network.LogCapture;
 import io.quorate.network.http.TestAuthority;
 import io.quorate.network.transport.Clocks;
+import io.quorate.node.cluster.Await;
 import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.rpc.jwt.IssuersFile;
 import io.quorate.node.rpc.jwt.JwtCallers;
@@ -39,7 +40,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -131,13 +131,15 @@ class SignInTest {
 
     /** Slowly, since failed checks are rationed, and the clock of that ration stands still. */
     private void awaitStatus(String jwt, int status) throws InterruptedException {
-        await(() -> post(jwt, SESSION).statusCode() == status);
+        Await.until(
+                "status " + status, () -> answer(jwt), () -> post(jwt, SESSION).statusCode() == status);
     }
 
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            Thread.sleep(20);
-        }
+    private void awaitFailedFetch() throws InterruptedException {
+        Await.until(
+                "a failed fetch",
+                () -> jwts.headroom().toString(),
+                () -> jwts.headroom().isShort());
     }
 
     @Test
@@ -243,14 +245,14 @@ class SignInTest {
         issuer.isDown = true;
         start("");
         String jwt = issuer.jwt(claims -> claims.expirationTime(in(200_000)));
-        await(() -> jwts.headroom().isShort());
+        awaitFailedFetch();
         assertThat(answer(jwt)).startsWith("503").contains("\"code\":-32005", "\"lagging\":true");
 
         issuer.isDown = false;
         awaitStatus(jwt, 200);
         issuer.isDown = true;
         answer(signed(TestIssuer.newKey("unknown"), issuer.claims()));
-        await(() -> jwts.headroom().isShort());
+        awaitFailedFetch();
 
         assertThat(answer(issuer.jwt(claims -> claims.jwtID("new")))).startsWith("200");
         ahead = Duration.ofHours(25);
@@ -334,7 +336,10 @@ class SignInTest {
         Files.writeString(directory.resolve("account"), "of-the-node\n");
         try (LogCapture log = new LogCapture("quorate.rpc")) {
             start("ca-file = '" + authority.file() + "'\ntoken-file = 'account'");
-            await(() -> log.lines().stream().anyMatch(line -> line.contains("token-file is sent only")));
+            Await.until(
+                    "the warning",
+                    () -> log.lines().toString(),
+                    () -> log.lines().stream().anyMatch(line -> line.contains("token-file is sent only")));
         }
 
         issuer.keysUrl = issuer.url + "/keys";

@@ -16,6 +16,7 @@ import io.quorate.network.Loopbacks;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.NodeCertificate;
 import io.quorate.network.p2p.identity.NodeKey;
+import io.quorate.node.cluster.Await;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.errors.OperatorException;
@@ -53,7 +54,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -122,11 +122,13 @@ class SignerServerTest {
 
     private static void awaitProblem(SignerClient client, NodeSigning state, String detail)
             throws InterruptedException {
-        while (client.problem()
-                .filter(problem -> problem.state() == state && problem.detail().contains(detail))
-                .isEmpty()) {
-            TimeUnit.MILLISECONDS.sleep(10);
-        }
+        Await.until(
+                detail,
+                () -> client.problem().toString(),
+                () -> client.problem()
+                        .filter(problem ->
+                                problem.state() == state && problem.detail().contains(detail))
+                        .isPresent());
     }
 
     private String get(String path) throws Exception {

@@ -2,7 +2,7 @@ package io.quorate.system.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.system.support.Await;
+import io.quorate.node.cluster.Await;
 import io.quorate.system.support.Cli;
 import io.quorate.system.support.NodeProcess;
 import io.quorate.system.support.Programs;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.network.p2p.identity.PeerIds;
+import io.quorate.node.cluster.Await;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.system.support.Await;
 import io.quorate.system.support.ChildJava;
 import io.quorate.system.support.MemberProcess;
 import io.quorate.system.support.NodeProcess;

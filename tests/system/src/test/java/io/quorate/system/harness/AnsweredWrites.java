@@ -2,7 +2,7 @@ package io.quorate.system.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.system.support.Await;
+import io.quorate.node.cluster.Await;
 import io.quorate.system.support.Rpc;
 import java.io.IOException;
 import java.time.Duration;

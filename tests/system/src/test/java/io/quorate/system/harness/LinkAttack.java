@@ -2,10 +2,10 @@ package io.quorate.system.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.cluster.Await;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.system.support.Await;
 import io.quorate.system.support.ChildJava;
 import io.quorate.system.support.NodeProcess;
 import io.quorate.system.support.Shell;

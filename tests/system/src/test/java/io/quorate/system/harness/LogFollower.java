@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Program;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.cluster.Await;
 import io.quorate.node.cluster.TestKeyCost;
-import io.quorate.system.support.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -3,7 +3,7 @@ package io.quorate.system.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.benchmarks.system.Metrics;
-import io.quorate.system.support.Await;
+import io.quorate.node.cluster.Await;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

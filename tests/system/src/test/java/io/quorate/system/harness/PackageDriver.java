@@ -3,7 +3,7 @@ package io.quorate.system.harness;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.system.support.Await;
+import io.quorate.node.cluster.Await;
 import io.quorate.system.support.ClientPackages;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -10,7 +10,7 @@ import io.quorate.cli.CommandResult;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
-import io.quorate.system.support.Await;
+import io.quorate.node.cluster.Await;
 import io.quorate.system.support.Machine;
 import io.quorate.system.support.ProductionNetwork;
 import java.nio.file.Files;

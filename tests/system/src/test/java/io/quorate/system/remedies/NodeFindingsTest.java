@@ -3,6 +3,7 @@ package io.quorate.system.remedies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
+import io.quorate.node.cluster.Await;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.health.FindingCode;
@@ -10,7 +11,6 @@ import io.quorate.node.health.NodeSigning;
 import io.quorate.protocol.types.Height;
 import io.quorate.system.support.Advice;
 import io.quorate.system.support.AlertingPrometheus;
-import io.quorate.system.support.Await;
 import io.quorate.system.support.ByzantineNode;
 import io.quorate.system.support.Cli;
 import io.quorate.system.support.Rpc;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.version.BuildInfo;
 import io.quorate.cli.CommandResult;
+import io.quorate.node.cluster.Await;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
-import io.quorate.system.support.Await;
 import io.quorate.system.support.Programs;
 import io.quorate.system.support.Rpc;
 import io.quorate.system.support.Shell;

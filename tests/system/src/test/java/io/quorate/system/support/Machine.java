@@ -6,6 +6,7 @@ import io.quorate.cli.CommandResult;
 import io.quorate.cli.options.KeyFiles;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.node.cluster.Await;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Settings;

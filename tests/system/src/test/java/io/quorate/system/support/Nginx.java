@@ -3,6 +3,7 @@ package io.quorate.system.support;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.network.http.TlsPaths;
+import io.quorate.node.cluster.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -2,6 +2,7 @@ package io.quorate.system.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.cluster.Await;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.protocol.types.Epoch;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.quorate.system.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.cluster.Await;
 import io.quorate.node.cluster.ClusterNode;
 import java.io.IOException;
 import java.net.URI;

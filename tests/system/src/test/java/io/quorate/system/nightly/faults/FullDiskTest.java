@@ -2,13 +2,13 @@ package io.quorate.system.nightly.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.cluster.Await;
 import io.quorate.storage.snapshot.Snapshots;
 import io.quorate.system.harness.AnsweredWrites;
 import io.quorate.system.harness.LoopDisks;
 import io.quorate.system.harness.Manifest;
 import io.quorate.system.harness.TestNetwork;
 import io.quorate.system.harness.TestNode;
-import io.quorate.system.support.Await;
 import io.quorate.system.support.Programs;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.quorate.system.nightly.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
+import io.quorate.node.cluster.Await;
 import io.quorate.node.cluster.InProcessCluster;
-import io.quorate.system.support.Await;
 import io.quorate.system.support.MemberProcess;
 import io.quorate.system.support.SlowDisk;
 import java.nio.file.Path;

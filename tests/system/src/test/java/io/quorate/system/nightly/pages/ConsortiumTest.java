@@ -9,7 +9,7 @@ import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.QuorateClient;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.network.LogCapture;
-import io.quorate.system.support.Await;
+import io.quorate.node.cluster.Await;
 import io.quorate.system.support.Document;
 import io.quorate.system.support.Machine;
 import io.quorate.system.support.Shell;

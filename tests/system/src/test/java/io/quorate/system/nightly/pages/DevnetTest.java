@@ -3,7 +3,7 @@ package io.quorate.system.nightly.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
-import io.quorate.system.support.Await;
+import io.quorate.node.cluster.Await;
 import io.quorate.system.support.BrowserScript;
 import io.quorate.system.support.Document;
 import io.quorate.system.support.NodeProcess;

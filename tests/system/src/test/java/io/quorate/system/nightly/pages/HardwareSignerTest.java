@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.network.p2p.identity.PeerIds;
+import io.quorate.node.cluster.Await;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.cluster.TestMember;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.signer.SignerHome;
 import io.quorate.simulator.SampleSize;
-import io.quorate.system.support.Await;
 import io.quorate.system.support.ChildJava;
 import io.quorate.system.support.Document;
 import io.quorate.system.support.MemberProcess;

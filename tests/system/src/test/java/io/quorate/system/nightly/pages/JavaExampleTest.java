@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.keystore.Keystore;
+import io.quorate.node.cluster.Await;
 import io.quorate.node.cluster.InProcessCluster;
-import io.quorate.system.support.Await;
 import io.quorate.system.support.ChildJava;
 import io.quorate.system.support.MemberProcess;
 import java.io.IOException;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.cli.CommandResult;
 import io.quorate.client.QuorateClient;
+import io.quorate.node.cluster.Await;
 import io.quorate.node.cluster.InProcessCluster;
-import io.quorate.system.support.Await;
 import io.quorate.system.support.Cli;
 import io.quorate.system.support.MemberProcess;
 import io.quorate.system.support.NodeProcess;

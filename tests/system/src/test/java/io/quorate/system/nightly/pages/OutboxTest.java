@@ -2,11 +2,11 @@ package io.quorate.system.nightly.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.cluster.Await;
 import io.quorate.system.harness.ConcurrentClients;
 import io.quorate.system.harness.Manifest;
 import io.quorate.system.harness.TestNetwork;
 import io.quorate.system.harness.TestNode;
-import io.quorate.system.support.Await;
 import io.quorate.system.support.ClientPackages;
 import io.quorate.system.support.Programs;
 import io.quorate.system.support.Shell;

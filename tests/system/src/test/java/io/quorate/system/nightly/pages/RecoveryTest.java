@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import io.quorate.network.LogCapture;
+import io.quorate.node.cluster.Await;
 import io.quorate.node.rpc.CounterModule;
-import io.quorate.system.support.Await;
 import io.quorate.system.support.Document;
 import io.quorate.system.support.Machine;
 import java.io.IOException;

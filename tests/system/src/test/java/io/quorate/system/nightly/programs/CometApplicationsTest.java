@@ -3,9 +3,9 @@ package io.quorate.system.nightly.programs;
 import static io.quorate.system.support.AdapterProcess.MEMBERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.cluster.Await;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.system.support.AdapterProcess;
-import io.quorate.system.support.Await;
 import io.quorate.system.support.MemberProcess;
 import io.quorate.system.support.NodeProcess;
 import io.quorate.system.support.Programs;

@@ -5,7 +5,7 @@ import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.system.support.Await;
+import io.quorate.node.cluster.Await;
 import io.quorate.system.support.ChildJava;
 import io.quorate.system.support.Image;
 import io.quorate.system.support.Member;

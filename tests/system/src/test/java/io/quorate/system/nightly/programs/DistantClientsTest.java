@@ -3,12 +3,12 @@ package io.quorate.system.nightly.programs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.cluster.Await;
 import io.quorate.system.harness.ConcurrentClients;
 import io.quorate.system.harness.Manifest;
 import io.quorate.system.harness.NetworkFiles;
 import io.quorate.system.harness.TestNetwork;
 import io.quorate.system.harness.TestNode;
-import io.quorate.system.support.Await;
 import io.quorate.system.support.ClientPackages;
 import io.quorate.system.support.Shell;
 import io.quorate.system.support.SlowLink;

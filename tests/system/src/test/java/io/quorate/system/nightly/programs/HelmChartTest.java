@@ -3,12 +3,12 @@ package io.quorate.system.nightly.programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
+import io.quorate.node.cluster.Await;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Settings;
 import io.quorate.protocol.types.Height;
 import io.quorate.storage.BasePath;
-import io.quorate.system.support.Await;
 import io.quorate.system.support.Image;
 import io.quorate.system.support.NodeProcess;
 import io.quorate.system.support.Programs;

@@ -3,11 +3,11 @@ package io.quorate.system.nightly.programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
+import io.quorate.node.cluster.Await;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.system.support.AlertingPrometheus;
-import io.quorate.system.support.Await;
 import io.quorate.system.support.Rpc;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
 import io.quorate.crypto.keystore.PrivateFile;
+import io.quorate.node.cluster.Await;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.sdk.Log;
 import io.quorate.sdk.LogConsumer;
 import io.quorate.sdk.Quorate;
 import io.quorate.system.harness.PackageDriver;
-import io.quorate.system.support.Await;
 import io.quorate.system.support.ClientPackages;
 import io.quorate.system.support.NodeProcess;
 import io.quorate.system.support.Programs;

@@ -2,7 +2,7 @@ package io.quorate.system.nightly.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.system.support.Await;
+import io.quorate.node.cluster.Await;
 import io.quorate.system.support.Member;
 import io.quorate.system.support.Programs;
 import io.quorate.system.support.Rpc;

@@ -2,6 +2,7 @@ package io.quorate.system.nightly.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.cluster.Await;
 import io.quorate.system.harness.AnsweredWrites;
 import io.quorate.system.harness.Manifest;
 import io.quorate.system.harness.NodeChecks;
@@ -10,7 +11,6 @@ import io.quorate.system.harness.NodePlan;
 import io.quorate.system.harness.ReleaseProgram;
 import io.quorate.system.harness.TestNetwork;
 import io.quorate.system.harness.TestNode;
-import io.quorate.system.support.Await;
 import io.quorate.system.support.NodeProcess;
 import io.quorate.system.support.Programs;
 import io.quorate.system.support.Rpc;

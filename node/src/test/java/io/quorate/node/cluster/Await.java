@@ -1,4 +1,4 @@
-package io.quorate.system.support;
+package io.quorate.node.cluster;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;

@@ -2,6 +2,7 @@ package io.quorate.system.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.cluster.Await;
 import io.quorate.node.cluster.ClusterNode;
 import java.io.IOException;
 import java.net.URI;
@@ -119,7 +120,8 @@ public final class Rpc {
         return answer.at("/error/data/lagging").asBoolean();
     }
 
-    private Answer postOnce(String body) throws IOException, InterruptedException {
+    /** Sends a body once, whatever the answer is. */
+    public Answer postOnce(String body) throws IOException, InterruptedException {
         return send(HttpRequest.newBuilder(url)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body)));

@@ -2,6 +2,7 @@ package io.quorate.system.support;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.node.cluster.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -9,13 +9,13 @@ import io.quorate.modules.proto.LogV3Proto.Batch;
 import io.quorate.modules.proto.LogV3Proto.NewEntry;
 import io.quorate.network.http.TestAuthority;
 import io.quorate.network.http.TlsPaths;
+import io.quorate.node.cluster.Await;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.sdk.Event;
 import io.quorate.sdk.Log;
 import io.quorate.sdk.LogConsumer;
 import io.quorate.sdk.ProvenEntry;
 import io.quorate.sdk.Quorate;
-import io.quorate.system.support.Await;
 import io.quorate.system.support.Cli;
 import io.quorate.system.support.KafkaCluster;
 import io.quorate.system.support.MemberProcess;
@@ -89,7 +89,8 @@ class KafkaConnectTest {
         Stream.of("shapes", "first", "second").forEach(log -> operate("log share " + log + " --retention 1ms"));
         operate("token create kafka --scope append:+orders,append:+odd,append:shapes,append:first,append:second --out "
                 + directory.resolve("kafka.token"));
-        operate("token create reader --scope read:+orders,read:+odd,read:shapes,read:first,read:second --out " + directory.resolve("reader.token"));
+        operate("token create reader --scope read:+orders,read:+odd,read:shapes,read:first,read:second --out "
+                + directory.resolve("reader.token"));
         quorate = Quorate.builder()
                 .urls(url)
                 .genesis(cluster.genesisFile())
@@ -198,9 +199,7 @@ class KafkaConnectTest {
     }
 
     private List<String> awaitRecords(String topic, int count) throws InterruptedException {
-        await(
-                count + " records in " + topic,
-                () -> kafka.ask("read", topic).size() >= count);
+        await(count + " records in " + topic, () -> kafka.ask("read", topic).size() >= count);
         return kafka.ask("read", topic);
     }
 
@@ -446,13 +445,27 @@ class KafkaConnectTest {
 
         Path outsider = directory.resolve("outsider.token");
         operate("token create outsider --scope read --out " + outsider);
-        configure("outsider", settings("Source", "quorate.logs=alice/+odd", "quorate.topics=odd", "errors.tolerance=all", "quorate.token.file=" + outsider));
+        configure(
+                "outsider",
+                settings(
+                        "Source",
+                        "quorate.logs=alice/+odd",
+                        "quorate.topics=odd",
+                        "errors.tolerance=all",
+                        "quorate.token.file=" + outsider));
         assertThat(awaitFailure("outsider")).contains("alice/+odd cannot be read", "token");
         assertThat(kafka.ask("read", "odd")).isEmpty();
         call("DELETE", "outsider", "");
 
-        configure("odd", settings("Source", "quorate.logs=alice/+odd", "quorate.topics=odd", "quorate.order=key",
-                "transaction.boundary=interval", "transaction.boundary.interval.ms=1000"));
+        configure(
+                "odd",
+                settings(
+                        "Source",
+                        "quorate.logs=alice/+odd",
+                        "quorate.topics=odd",
+                        "quorate.order=key",
+                        "transaction.boundary=interval",
+                        "transaction.boundary.interval.ms=1000"));
         String unreadable = awaitFailure("odd");
         assertThat(unreadable).contains("entry 2 of alice/+odd, by bob, cannot be decrypted");
         followAdvice("odd", unreadable);

@@ -59,7 +59,7 @@ record LogReader(
                 LOG.warn("{}. It is skipped", problem);
             }
         } catch (QuorateException e) {
-            if (!ClientSettings.isOutage(e)) {
+            if (!ConnectorSettings.isOutage(e)) {
                 return new Page(records, Optional.of(new ConnectException(explain(e), e)));
             }
             LOG.warn("{} cannot be read now: {}", log, e.getMessage());

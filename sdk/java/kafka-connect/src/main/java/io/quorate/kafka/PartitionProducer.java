@@ -24,7 +24,7 @@ record PartitionProducer(NamedProducer producer, long openedAt) implements Parti
             NamedProducer producer = log.producer(name(log.name(), connector, partition));
             return new PartitionProducer(producer, producer.lastSequence());
         } catch (QuorateException e) {
-            if (ClientSettings.isOutage(e)) {
+            if (ConnectorSettings.isOutage(e)) {
                 Thread.sleep(PAUSE);
             }
             throw e;

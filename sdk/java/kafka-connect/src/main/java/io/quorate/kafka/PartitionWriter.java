@@ -144,7 +144,7 @@ final class PartitionWriter {
                             + " connector and set this partition's offset to " + openedAt,
                     failure);
         }
-        if (!isTaken && !code.equals("PRODUCER_FENCED") && !ClientSettings.isOutage(failure)) {
+        if (!isTaken && !code.equals("PRODUCER_FENCED") && !ConnectorSettings.isOutage(failure)) {
             throw cannotAppend(item, failure);
         }
         LOG.warn("{} begins again at offset {}: {}", partition, item.offset(), failure.getMessage());

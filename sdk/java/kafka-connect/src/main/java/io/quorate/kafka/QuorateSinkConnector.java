@@ -19,7 +19,7 @@ public final class QuorateSinkConnector extends SinkConnector {
     public QuorateSinkConnector() {}
 
     static ConfigDef definition() {
-        return ClientSettings.definition()
+        return ConnectorSettings.definition()
                 .define(
                         LOG,
                         ConfigDef.Type.STRING,
@@ -58,6 +58,6 @@ public final class QuorateSinkConnector extends SinkConnector {
 
     @Override
     public String version() {
-        return ClientSettings.VERSION;
+        return ConnectorSettings.VERSION;
     }
 }

@@ -48,12 +48,12 @@ public final class QuorateSinkTask extends SinkTask {
 
     @Override
     public String version() {
-        return ClientSettings.VERSION;
+        return ConnectorSettings.VERSION;
     }
 
     @Override
     public void start(Map<String, String> values) {
-        ClientSettings settings = new ClientSettings(QuorateSinkConnector.definition(), values);
+        ConnectorSettings settings = new ConnectorSettings(QuorateSinkConnector.definition(), values);
         Quorate quorate = settings.connect();
         client = Optional.of(quorate);
         log = quorate.log(settings.getString(QuorateSinkConnector.LOG)).ifExists();

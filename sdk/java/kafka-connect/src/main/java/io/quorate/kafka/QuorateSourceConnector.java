@@ -11,7 +11,6 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
-import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.ExactlyOnceSupport;
@@ -34,12 +33,12 @@ public final class QuorateSourceConnector extends SourceConnector {
     public QuorateSourceConnector() {}
 
     static ConfigDef definition() {
-        return ClientSettings.definition()
-                .define(LOGS, Type.LIST, Importance.HIGH, "The full names of the logs.")
-                .define(TOPICS, Type.LIST, Importance.HIGH, "One topic for all logs, or one for each.")
+        return ConnectorSettings.definition()
+                .define(LOGS, ConfigDef.Type.LIST, Importance.HIGH, "The full names of the logs.")
+                .define(TOPICS, ConfigDef.Type.LIST, Importance.HIGH, "One topic for all logs, or one for each.")
                 .define(
                         ORDER,
-                        Type.STRING,
+                        ConfigDef.Type.STRING,
                         "log",
                         ConfigDef.ValidString.in("log", "key"),
                         Importance.MEDIUM,
@@ -55,7 +54,7 @@ public final class QuorateSourceConnector extends SourceConnector {
     public Config validate(Map<String, String> values) {
         Validation validation = new Validation(definition(), values, "StringConverter");
         if (validation.isClean()) {
-            ClientSettings all = new ClientSettings(definition(), values);
+            ConnectorSettings all = new ConnectorSettings(definition(), values);
             List<String> logs = all.getList(LOGS);
             List<String> topics = all.getList(TOPICS);
             if (logs.isEmpty() || new TreeSet<>(logs).size() < logs.size()) {
@@ -78,7 +77,7 @@ public final class QuorateSourceConnector extends SourceConnector {
 
     @Override
     public boolean alterOffsets(Map<String, String> values, Map<Map<String, ?>, Map<String, ?>> offsets) {
-        List<String> logs = new ClientSettings(definition(), values).getList(LOGS);
+        List<String> logs = new ConnectorSettings(definition(), values).getList(LOGS);
         offsets.forEach((partition, offset) -> {
             // Any offset can be removed, such as that of a log which the connector no longer has.
             if (offset != null) {
@@ -111,7 +110,7 @@ public final class QuorateSourceConnector extends SourceConnector {
     /** Each log has one task, and each task gets a topic for each of its logs. */
     @Override
     public List<Map<String, String>> taskConfigs(int maxTasks) {
-        ClientSettings all = new ClientSettings(definition(), settings);
+        ConnectorSettings all = new ConnectorSettings(definition(), settings);
         int logs = all.getList(LOGS).size();
         int tasks = Math.min(maxTasks, logs);
         return IntStream.range(0, tasks)
@@ -140,6 +139,6 @@ public final class QuorateSourceConnector extends SourceConnector {
 
     @Override
     public String version() {
-        return ClientSettings.VERSION;
+        return ConnectorSettings.VERSION;
     }
 }

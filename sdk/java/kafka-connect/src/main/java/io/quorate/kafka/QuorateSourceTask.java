@@ -35,12 +35,12 @@ public final class QuorateSourceTask extends SourceTask {
 
     @Override
     public String version() {
-        return ClientSettings.VERSION;
+        return ConnectorSettings.VERSION;
     }
 
     @Override
     public void start(Map<String, String> values) {
-        ClientSettings settings = new ClientSettings(QuorateSourceConnector.definition(), values);
+        ConnectorSettings settings = new ConnectorSettings(QuorateSourceConnector.definition(), values);
         Quorate quorate = settings.connect();
         client = Optional.of(quorate);
         boolean byKey = settings.getString(QuorateSourceConnector.ORDER).equals("key");

@@ -56,12 +56,12 @@ final class Validation {
     }
 
     /** Unless something is wrong already, tries the client's settings on the logs that a key names. */
-    Config withLogs(String key, Function<ClientSettings, List<String>> names) {
+    Config withLogs(String key, Function<ConnectorSettings, List<String>> names) {
         if (isClean()) {
-            ClientSettings settings = new ClientSettings(definition, given);
+            ConnectorSettings settings = new ConnectorSettings(definition, given);
             try (Quorate quorate = settings.connect(TIMEOUT)) {
                 names.apply(settings).stream().map(quorate::log).toList().forEach(Validation::requireLog);
-            } catch (ClientSettings.Refused e) {
+            } catch (ConnectorSettings.Refused e) {
                 refuse(e.key, String.valueOf(e.getMessage()));
             } catch (IllegalArgumentException e) {
                 refuse(key, String.valueOf(e.getMessage()));
@@ -69,14 +69,14 @@ final class Validation {
                 refuse(
                         switch (e.reason()) {
                             case DENIED ->
-                                given.containsKey(ClientSettings.TOKEN_FILE)
-                                        ? ClientSettings.TOKEN_FILE
-                                        : ClientSettings.TOKEN;
-                            case WRONG_CHAIN -> ClientSettings.GENESIS;
+                                given.containsKey(ConnectorSettings.TOKEN_FILE)
+                                        ? ConnectorSettings.TOKEN_FILE
+                                        : ConnectorSettings.TOKEN;
+                            case WRONG_CHAIN -> ConnectorSettings.GENESIS;
                             case REJECTED -> key;
-                            default -> ClientSettings.URLS;
+                            default -> ConnectorSettings.URLS;
                         },
-                        String.valueOf(e.getMessage()).replace("caFile", ClientSettings.CA_FILE));
+                        String.valueOf(e.getMessage()).replace("caFile", ConnectorSettings.CA_FILE));
             }
         }
         return new Config(List.copyOf(results.values()));

@@ -13,13 +13,12 @@ import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
-import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.types.Password;
 
 /** The settings that both connectors have, and the client that they describe. */
-final class ClientSettings extends AbstractConfig {
+final class ConnectorSettings extends AbstractConfig {
     static final String VERSION =
-            Objects.requireNonNullElse(ClientSettings.class.getPackage().getImplementationVersion(), "unknown");
+            Objects.requireNonNullElse(ConnectorSettings.class.getPackage().getImplementationVersion(), "unknown");
 
     static final String URLS = "quorate.urls";
     static final String GENESIS = "quorate.genesis";
@@ -40,46 +39,50 @@ final class ClientSettings extends AbstractConfig {
         }
     }
 
-    ClientSettings(ConfigDef definition, Map<String, String> values) {
+    ConnectorSettings(ConfigDef definition, Map<String, String> values) {
         super(definition, values, false);
     }
 
     static ConfigDef definition() {
         return new ConfigDef()
-                .define(URLS, Type.LIST, Importance.HIGH, "The nodes of your member, in the order of failover.")
+                .define(
+                        URLS,
+                        ConfigDef.Type.LIST,
+                        Importance.HIGH,
+                        "The nodes of your member, in the order of failover.")
                 .define(
                         GENESIS,
-                        Type.STRING,
+                        ConfigDef.Type.STRING,
                         Importance.HIGH,
                         "The path of the genesis file, or the name of a development chain.")
-                .define(TOKEN, Type.PASSWORD, null, Importance.HIGH, "The token for the nodes.")
+                .define(TOKEN, ConfigDef.Type.PASSWORD, null, Importance.HIGH, "The token for the nodes.")
                 .define(
                         TOKEN_FILE,
-                        Type.STRING,
+                        ConfigDef.Type.STRING,
                         null,
                         Importance.HIGH,
                         "A file with the token, which is read for each request.")
                 .define(
                         CA_FILE,
-                        Type.STRING,
+                        ConfigDef.Type.STRING,
                         null,
                         Importance.MEDIUM,
                         "The PEM file of a private certificate authority.")
                 .define(
                         TRUSTED_NETWORK,
-                        Type.BOOLEAN,
+                        ConfigDef.Type.BOOLEAN,
                         false,
                         Importance.LOW,
                         "Whether the token may go to an http URL outside loopback.")
                 .define(
                         TRUSTED_BLOCK,
-                        Type.STRING,
+                        ConfigDef.Type.STRING,
                         null,
                         Importance.LOW,
                         "The block at which proofs begin, as HEIGHT:ID.")
                 .define(
                         TIMEOUT,
-                        Type.INT,
+                        ConfigDef.Type.INT,
                         60_000,
                         Range.atLeast(1_000),
                         Importance.LOW,

@@ -5,7 +5,7 @@
  *
  * <pre>
  *   0x10           records: no leaves, but a proven entry commits to them
- *   others < 0x20  derived: indexes; recomputable from the proven entries and the records, not covered by the root
+ *   others &lt; 0x20  derived: indexes; recomputable from the proven entries and the records, not covered by the root
  *
  *   0x20 .. 0xff   proven: a leaf of the sparse Merkle tree for each entry
  * </pre>

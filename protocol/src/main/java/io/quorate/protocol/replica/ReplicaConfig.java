@@ -18,7 +18,7 @@ import java.util.function.Function;
  * @param signsAtOnce whether it signs at once, without asking for its earlier votes or minding unknown ones. Only simulations set this
  * @param filter replaces the answers of the heuristics. Only simulations set this
  * @param haltHeight the replica halts once the block of this height is final; see {@link Halt}
- * @param opening see {@link ConsensusConfig#opening}
+ * @param opening the transactions with which it begins block 1, if it proposes that
  */
 public record ReplicaConfig(
         Genesis genesis,

@@ -1,6 +1,5 @@
 package io.quorate.chain;
 
-import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.governance.Governance;
 import io.quorate.chain.members.Sender;
 import io.quorate.chain.proto.GovernanceProto;
@@ -83,9 +82,7 @@ final class BlockExecutor {
         this.senders = senders;
         this.block = block;
         this.timer = timer;
-        Configuration.upgrade(state)
-                .filter(GovernanceProto.UpgradePlan::getDue)
-                .ifPresent(plan -> migrate(modules, plan.getUpgrade()));
+        ModuleVersions.due(state).ifPresent(upgrade -> migrate(modules, upgrade));
         this.router = modules.forBlock(state).orElseThrow();
         ExecutionScope own = new ExecutionScope(state, WorkMeter.unlimited());
         PastSets.prune(own.state(), block.time()).forEach(epoch -> SlashRecords.forget(own.state(), epoch));

@@ -109,7 +109,7 @@ final class ModuleContexts {
 
         @Override
         public void chargeWork(long units) {
-            scope.meter().charge(Price.COMPUTATION, units);
+            scope.meter().chargeComputation(units);
         }
 
         @Override

@@ -169,7 +169,7 @@ final class ModuleVersions {
         return failed.isEmpty();
     }
 
-    private static Optional<GovernanceProto.Upgrade> due(ReadableState state) {
+    static Optional<GovernanceProto.Upgrade> due(ReadableState state) {
         return Configuration.upgrade(state)
                 .filter(GovernanceProto.UpgradePlan::getDue)
                 .map(GovernanceProto.UpgradePlan::getUpgrade);

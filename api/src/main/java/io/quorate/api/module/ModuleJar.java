@@ -32,6 +32,8 @@ public final class ModuleJar {
     /** What all class loaders of this jar share; empty before the first is created. */
     private Optional<Code> code = Optional.empty();
 
+    private boolean areReferencesChecked;
+
     /** @param metered empty if the jar is not metered */
     private record Code(Map<String, byte[]> entries, Optional<MeteredCode> metered) {
         JarClasses classes() {
@@ -110,7 +112,7 @@ public final class ModuleJar {
             if (unpacked.metered().isPresent()) {
                 return new MeteredLoader(unpacked.metered().get(), Optional.empty()).modules();
             }
-            JarReferences.check(unpacked.classes());
+            checkReferencesOnce(unpacked);
             return new JarLoader(unpacked.entries()).modules();
         });
         if (modules.isEmpty()) {
@@ -118,6 +120,14 @@ public final class ModuleJar {
                     file + " has no module: name its class in META-INF/services/" + ChainModule.class.getName());
         }
         return modules;
+    }
+
+    /** Not a part of {@link #check}, because a node must start even if an upgrade names a jar that it cannot load. */
+    private synchronized void checkReferencesOnce(Code unpacked) {
+        if (!areReferencesChecked) {
+            JarReferences.check(unpacked.classes());
+            areReferencesChecked = true;
+        }
     }
 
     private synchronized Code code() {

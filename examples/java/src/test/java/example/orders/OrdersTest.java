@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.quorate.junit.Devnet;
+import io.quorate.junit.DevnetExtension;
 import io.quorate.sdk.Log;
 import io.quorate.sdk.Quorate;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class OrdersTest {
     @RegisterExtension
-    static Devnet devnet = new Devnet();
+    static DevnetExtension devnet = new DevnetExtension();
 
     @Test
     void theFirstProgramAppendsItsEntry() {

@@ -17,9 +17,9 @@ import org.w3c.dom.Element;
  * the right dependency.
  */
 class ExampleTest {
-    /** The example program of docs/build/client.md. A system test runs it against a network. */
+    /** The example program of docs/build/java.md. A system test runs it against a network. */
     private static final Path PROGRAM =
-            Path.of("../..", "tests/system/src/test/java/io/quorate/system/nightly/pages/VoteAndVerify.java");
+            Path.of("../..", "examples/java/src/main/java/example/orders/VoteAndVerify.java");
 
     private static final Path DOCUMENTED =
             Path.of("../../sdk/java/decisions/src/main/java/io/quorate/sdk/java/decisions/AboutDecision.java");
@@ -77,7 +77,7 @@ class ExampleTest {
     void theDocumentedDependencyAndInstallCommandAreCorrect() throws Exception {
         Element pom = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
-                .parse(SourceTree.ROOT.resolve(SDK).toFile())
+                .parse(SourceTree.ROOT.resolve("sdk/java/shaded/pom.xml").toFile())
                 .getDocumentElement();
         Element parent = (Element) pom.getElementsByTagName("parent").item(0);
         // The first artifactId is the parent's.
@@ -91,7 +91,7 @@ class ExampleTest {
                           <version>%s</version>
                         </dependency>
                         """.formatted(text(parent, "groupId"), name, text(parent, "version")))
-                .contains("\nmvn -B -q -Prelease -pl :" + name + " -am -DskipTests install\n");
+                .contains("\nmvn -B -q -Prelease -pl :" + name + ",:sdk-junit -am -DskipTests install\n");
     }
 
     private static String text(Element element, String child) {

@@ -43,7 +43,7 @@ import tools.jackson.databind.node.ObjectNode;
  * All calls but {@link #submitAsync} block until the node answers or the connection's timeout expires.
  *
  * <p>Only what {@link OfflineVerifier} has verified is proven; everything else relies on the node. A complete program
- * is in client.md. Every method throws {@link RpcErrorException} if the node answers with an error, and
+ * is VoteAndVerify in examples/java. Every method throws {@link RpcErrorException} if the node answers with an error, and
  * {@link IOException} if there is no answer in time or the answer is malformed.
  */
 public record QuorateClient(RpcConnection connection) implements AutoCloseable {

@@ -7,7 +7,7 @@
  *   GenesisFormat, TransactionBuilder -> QuorateClient: submit, await, receipt -> OfflineVerifier -> ReceiptSummary
  * </pre>
  *
- * <p>See docs/build/client.md. May depend on crypto, protocol, ledger, Jackson and Apache's HTTP library.
+ * <p>See docs/build/java.md. May depend on crypto, protocol, ledger, Jackson and Apache's HTTP library.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.client;

@@ -44,7 +44,7 @@ final class RunningDevnet {
     static RunningDevnet start(String program, List<String> options) throws IOException, InterruptedException {
         RunningDevnet devnet = new RunningDevnet(program, options);
         try {
-            while (!Files.exists(devnet.profiles())) {
+            while (!Files.isRegularFile(devnet.profiles())) {
                 if (devnet.process.waitFor(50, TimeUnit.MILLISECONDS)) {
                     throw new IOException("the devnet did not start:\n" + Files.readString(devnet.output()));
                 }

@@ -1,5 +1,5 @@
 /**
- * The {@link io.quorate.junit.Devnet} for the tests of a service. No process that it starts outlives the process of the tests.
+ * The {@link io.quorate.junit.DevnetExtension} for the tests of a service. No process that it starts outlives the process of the tests.
  *
  * <p>It uses only {@code io.quorate.sdk} and JUnit, so that it works with both {@code sdk} and {@code sdk-shaded}.
  */

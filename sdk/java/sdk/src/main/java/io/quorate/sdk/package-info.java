@@ -8,7 +8,7 @@
  *   Log.follow -> LogConsumer -> WakeablePoll -> LogCursor -> Retries -> VerifyingReader
  * </pre>
  *
- * <p>See docs/build/client.md. May depend on the client libraries of the platform and of all applications, and on SLF4J's interface.
+ * <p>See docs/build/java.md. May depend on the client libraries of the platform and of all applications, and on SLF4J's interface.
  * Only {@code QuorateMetrics} may use Micrometer, which a program need not have.
  */
 @org.jspecify.annotations.NullMarked

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import io.quorate.junit.Devnet;
+import io.quorate.junit.DevnetExtension;
 import io.quorate.node.cluster.Await;
 import io.quorate.system.support.ChildJava;
 import java.io.IOException;
@@ -31,7 +31,7 @@ class DevnetExtensionTest {
         static final List<ProcessHandle> STARTED = new ArrayList<>();
 
         @RegisterExtension
-        static Devnet devnet = new Devnet("--validators=1");
+        static DevnetExtension devnet = new DevnetExtension("--validators=1");
 
         @Test
         void outer() {
@@ -59,7 +59,7 @@ class DevnetExtensionTest {
 
     static class WrongOption {
         @RegisterExtension
-        Devnet devnet = new Devnet("--validators=0");
+        DevnetExtension devnet = new DevnetExtension("--validators=0");
 
         @Test
         void neverRuns() {
@@ -69,7 +69,7 @@ class DevnetExtensionTest {
 
     static class Hanging {
         @RegisterExtension
-        static Devnet devnet = new Devnet("--validators=1");
+        static DevnetExtension devnet = new DevnetExtension("--validators=1");
 
         public static void main(String[] program) {
             launch(Hanging.class, program[0]);

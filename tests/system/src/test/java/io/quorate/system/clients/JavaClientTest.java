@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** client.md, against a node of a production chain. */
+/** java.md, against a node of a production chain. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JavaClientTest {
     private static final Duration WAIT = Duration.ofMinutes(1);

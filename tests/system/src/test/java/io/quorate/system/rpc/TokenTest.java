@@ -11,7 +11,6 @@ import io.quorate.network.http.TlsPaths;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.TokenFile;
 import io.quorate.system.support.ChildJava;
-import io.quorate.system.support.Document;
 import io.quorate.system.support.Nginx;
 import io.quorate.system.support.Programs;
 import io.quorate.system.support.Shell;
@@ -144,10 +143,7 @@ class TokenTest {
     }
 
     @Test
-    void commandsAndTheExampleInClientMdReachANodeWithAPrivateAuthorityThroughAProxy() throws Exception {
-        assertThat("package io.quorate.system.rpc;\n\n"
-                        + Document.of("build/client.md").blocks("java").get(1))
-                .isEqualTo(Files.readString(Path.of("src/test/java/io/quorate/system/rpc/PrivateAuthority.java")));
+    void commandsAndTheJavaClientReachANodeWithAPrivateAuthorityThroughAProxy() throws Exception {
         TlsPaths tls = new TestAuthority(directory, "ca").issue("EC");
         try (InProcessCluster cluster = behindAProxy()
                         .setting("rpc-hosts", "node.example.org")

@@ -39,10 +39,8 @@ class BuildPagesTest {
 
     @Test
     @Execution(ExecutionMode.CONCURRENT)
-    void theExampleInClientMdRunsOnANetworkWithSecretKeysAndTokens(@TempDir Path directory) throws Exception {
-        Path source = Path.of("src/test/java/io/quorate/system/nightly/pages/VoteAndVerify.java");
-        String shown = Document.of("build/client.md").blocks("java").get(0);
-        assertThat("package io.quorate.system.nightly.pages;\n\n" + shown).isEqualTo(Files.readString(source));
+    void theExampleInJavaMdRunsOnANetworkWithSecretKeysAndTokens(@TempDir Path directory) throws Exception {
+        Path built = Path.of("target/examples/java/target").toAbsolutePath();
         try (Machine machine = Machine.testnet(directory, 1, "").get(0)) {
             machine.start(Map.of());
             machine.client().awaitStatus("/ready", 200);
@@ -54,8 +52,8 @@ class BuildPagesTest {
 
             Programs.Ran ran = Shell.in(machine.file(""))
                     .run("QUORATE_RPC_TOKEN=$(cat token) QUORATE_PASSPHRASE=$(cat passphrase) '" + ChildJava.PROGRAM
-                            + "' '"
-                            + String.join("' '", ChildJava.arguments(VoteAndVerify.class.getName())) + "' "
+                            + "' -cp '" + built + "/orders.jar:" + built
+                            + "/dependency/*' example.orders.VoteAndVerify "
                             + machine.client().url() + " genesis.json my-data/keystore validator-1");
 
             assertThat(ran.status()).as(ran.toString()).isZero();
@@ -95,6 +93,7 @@ class BuildPagesTest {
                 "build/privacy.md",
                 "build/verifying.md",
                 "build/client.md",
+                "build/java.md",
                 "build/store.md"
             })
     @Execution(ExecutionMode.CONCURRENT)

@@ -3,7 +3,7 @@ package io.quorate.system.nightly.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.version.BuildInfo;
-import io.quorate.junit.Devnet;
+import io.quorate.junit.DevnetExtension;
 import io.quorate.system.support.ChildJava;
 import io.quorate.system.support.Cli;
 import io.quorate.system.support.Programs;
@@ -25,7 +25,7 @@ class JavaBuildsTest {
 
     /** Post-quantum votes make the client use more of Bouncy Castle, of which the shaded jar has only a part. */
     @RegisterExtension
-    static Devnet devnet = new Devnet("--validators=1", "--scheme=ed25519+ml-dsa-65");
+    static DevnetExtension devnet = new DevnetExtension("--validators=1", "--scheme=ed25519+ml-dsa-65");
 
     @TempDir
     private static Path keys;
@@ -54,7 +54,7 @@ class JavaBuildsTest {
     void aNamedModuleNeedsOneRequiresAndCanBeLinked() throws Exception {
         // The manual's program of the lower classes must find their packages exported.
         Files.copy(
-                Path.of("src/test/java/io/quorate/system/nightly/pages/VoteAndVerify.java"),
+                Path.of("../../examples/java/src/main/java/example/orders/VoteAndVerify.java"),
                 Files.createDirectories(project.resolve("src/main/java")).resolve("VoteAndVerify.java"));
         build("module-path");
         String jlink = Path.of(ChildJava.PROGRAM).resolveSibling("jlink").toString();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  *
  * <pre>{@code
  * @RegisterExtension
- * static Devnet devnet = new Devnet();
+ * static DevnetExtension devnet = new DevnetExtension();
  * }</pre>
  *
  * <p>In a static field, one chain serves all tests of the class. In another field, each test gets a new chain. The validators take writes
@@ -25,7 +25,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  *
  * <p>The program is the {@code quorate} on the {@code PATH}, or the file that the system property {@code quorate} names. Thread-safe.
  */
-public final class Devnet implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
+public final class DevnetExtension
+        implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
     private final List<String> options;
     private @Nullable Run run;
 
@@ -33,7 +34,7 @@ public final class Devnet implements BeforeAllCallback, BeforeEachCallback, Afte
     private record Run(String owner, RunningDevnet devnet) {}
 
     /** @param options further options of {@code quorate devnet}, such as {@code --validators=1} */
-    public Devnet(String... options) {
+    public DevnetExtension(String... options) {
         this.options = List.of(options);
     }
 

@@ -1,4 +1,4 @@
-package io.quorate.system.nightly.pages;
+package example.orders;
 
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.apps.decisions.client.AboutDecision;

@@ -375,6 +375,22 @@
           <artifactId>archunit-junit5</artifactId>
           <scope>test</scope>
         </dependency>
+        <!-- HashKeysTest compiles all main code, also that of the plugin for Kafka Connect. -->
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>connect-api</artifactId>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>com.github.luben</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>org.xerial.snappy</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
       </dependencies>
     </profile>
     <profile>

@@ -110,7 +110,10 @@ record KafkaRates(Quorate quorate, KafkaCluster kafka, int worker, String common
     private double sink(String name, String topic, int count) throws InterruptedException {
         Log log = quorate.log("alice/sink-" + name);
         log.append("creates the log").join();
-        return run("Sink", name, "\"topics\": \"%s\", \"quorate.log\": \"%s\"".formatted(topic, log.name()), count, () -> log.details().newest() - 1);
+        String own = """
+                "topics": "%s", "quorate.log": "%s", "consumer.override.isolation.level": "read_committed"
+                """.formatted(topic, log.name());
+        return run("Sink", name, own, count, () -> log.details().newest() - 1);
     }
 
     private double follow(String name, int count) {
@@ -128,7 +131,7 @@ record KafkaRates(Quorate quorate, KafkaCluster kafka, int worker, String common
         String topic = "out-" + name;
         kafka.ask("create", topic, "1");
         String own = """
-                "quorate.topics": "%s", "quorate.logs": "alice/client-%s", "producer.override.batch.size": "262144"
+                "quorate.topics": "%s", "quorate.logs": "alice/client-%s", "exactly.once.support": "required", "producer.override.batch.size": "262144"
                 """.formatted(topic, name);
         return run("Source", name, own, count, () -> Long.parseLong(kafka.ask("end", topic).getFirst()));
     }

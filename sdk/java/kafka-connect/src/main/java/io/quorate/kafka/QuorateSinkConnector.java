@@ -35,6 +35,10 @@ public final class QuorateSinkConnector extends SinkConnector {
     @Override
     public Config validate(Map<String, String> values) {
         return new Validation(definition(), values, "SimpleHeaderConverter")
+                .requiring(
+                        "consumer.override.isolation.level",
+                        "read_committed",
+                        "the log gets the records of aborted transactions")
                 .withLogs(LOG, all -> List.of(all.getString(LOG)));
     }
 

@@ -52,7 +52,8 @@ public final class QuorateSourceConnector extends SourceConnector {
 
     @Override
     public Config validate(Map<String, String> values) {
-        Validation validation = new Validation(definition(), values, "StringConverter");
+        Validation validation = new Validation(definition(), values, "StringConverter")
+                .requiring("exactly.once.support", "required", "a crash may repeat entries");
         if (validation.isClean()) {
             ConnectorSettings all = new ConnectorSettings(definition(), values);
             List<String> logs = all.getList(LOGS);

@@ -47,6 +47,14 @@ final class Validation {
         }
     }
 
+    /** For a setting of Connect whose default would give a wrong result. An operator who wants that must say so. */
+    Validation requiring(String key, String safeValue, String otherwise) {
+        if (Objects.requireNonNullElse(given.get(key), "").isBlank()) {
+            refuse(key, "set " + key + " to " + safeValue + ", because otherwise " + otherwise);
+        }
+        return this;
+    }
+
     void refuse(String key, String message) {
         results.computeIfAbsent(key, ConfigValue::new).addErrorMessage(message);
     }

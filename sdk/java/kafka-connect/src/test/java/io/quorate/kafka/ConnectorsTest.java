@@ -34,6 +34,7 @@ class ConnectorsTest {
             "quorate.genesis", "dev",
             "quorate.logs", "@a,@b,@c",
             "quorate.topics", "x,y,z",
+            "exactly.once.support", "required",
             "key.converter", "ByteArrayConverter",
             "value.converter", "ByteArrayConverter",
             "header.converter", "ByteArrayConverter"));
@@ -55,6 +56,7 @@ class ConnectorsTest {
             quorate.tokenfile  | x                | is unknown
             value.converter    | StringConverter  | ByteArrayConverter
             header.converter   | ''               | ByteArrayConverter
+            exactly.once.support | ''             | may repeat entries
             """)
     void validationBlamesTheWrongSetting(String key, String value, String message) {
         settings.put(key, value);

@@ -57,9 +57,16 @@ class ImageTest {
             String dependency =
                     "<dependency>\\s*<groupId>io.quorate</groupId>\\s*<artifactId>([\\w-]+)</artifactId>\\s*</";
             for (String other : find(module + "/pom.xml", dependency)) {
-                addWithDependencies(other.contains("-") ? "apps/" + other.replace('-', '/') : other, modules);
+                addWithDependencies(folderOf(other), modules);
             }
         }
+    }
+
+    private static String folderOf(String artifact) {
+        if (artifact.endsWith("client")) {
+            return "sdk/java/" + artifact.replace("-client", "");
+        }
+        return artifact.contains("-") ? "apps/" + artifact.replace('-', '/') : artifact;
     }
 
     @Test

@@ -166,7 +166,6 @@ public final class KafkaCluster implements AutoCloseable {
                 heartbeat.interval.ms=500
                 consumer.session.timeout.ms=4000
                 consumer.heartbeat.interval.ms=500
-                consumer.isolation.level=read_committed
                 """.formatted(address, port, directory.resolve("plugins")));
         workers.put(
                 port,

@@ -141,7 +141,7 @@ class KafkaConnectTest {
                 authority.toString()));
         all.putAll(
                 direction.equals("Sink")
-                        ? Map.of("quorate.token", token())
+                        ? Map.of("quorate.token", token(), "consumer.override.isolation.level", "read_committed")
                         : Map.of(
                                 "quorate.token.file",
                                 directory.resolve("reader.token").toString(),
@@ -486,6 +486,8 @@ class KafkaConnectTest {
                 "chain",
                 "quorate.token=" + token().substring(0, token().length() - 4) + "AAAA",
                 "token",
+                "consumer.override.isolation.level=",
+                "aborted transactions",
                 "quorate.url=x",
                 "quorate.url is unknown",
                 "header.converter=org.apache.kafka.connect.storage.SimpleHeaderConverter",

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The class path of KafkaCluster's processes. It has no parent, so that Kafka gets its own versions of the libraries, as in its distribution. -->
+<!-- The class path of Kafka's processes. It has no parent, so that Kafka gets its own versions of the libraries, as in its distribution. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.quorate</groupId>

@@ -61,11 +61,18 @@ func (c *client) ask(method, params string, result any) error {
 	return c.call(ctx, method, params, result)
 }
 
-// write returns when a new transaction is final. It submits the same bytes again after a refusal or a timeout.
+// write returns when a new value of one of the member's keys is final.
 func (c *client) write(ctx context.Context, valueBytes int, repeated *atomic.Int64) error {
 	// The factor scatters the keys, since a store has little work with consecutive ones.
 	key := fmt.Appendf(nil, "%s/load/%08x", c.member, c.written.Add(1)%keysOfMember*2654435761)
-	transaction := signedPut(c.key, c.chainID, random(16), time.Now().Add(2*time.Minute), key, random(valueBytes))
+	return c.submit(ctx, repeated, put{key, random(valueBytes)})
+}
+
+type put struct{ key, value []byte }
+
+// submit returns when a new transaction is final. It submits the same bytes again after a refusal or a timeout.
+func (c *client) submit(ctx context.Context, repeated *atomic.Int64, puts ...put) error {
+	transaction := signed(c.key, c.chainID, random(16), time.Now().Add(2*time.Minute), puts...)
 	params := fmt.Sprintf(`{"transaction":"%x","waitMillis":10000}`, transaction)
 	for {
 		var answer struct {
@@ -115,17 +122,18 @@ func (c *client) call(ctx context.Context, method, params string, result any) er
 	return nil
 }
 
-// signedPut encodes a transaction of Quorate that writes one key. The Go package in sdk/go signs no transactions.
-func signedPut(sender ed25519.PrivateKey, chainID, salt []byte, expiry time.Time, key, value []byte) []byte {
-	put := append(field(1, key), field(2, value)...)
-	operation := append(field(1, []byte("kv")), field(2, field(1, put))...)
+// signed encodes a transaction of Quorate that writes keys. The Go package in sdk/go signs no transactions.
+func signed(sender ed25519.PrivateKey, chainID, salt []byte, expiry time.Time, puts ...put) []byte {
 	body := bytes.Join([][]byte{
 		field(1, chainID),
 		field(2, sender.Public().(ed25519.PublicKey)),
 		field(3, salt),
 		protowire.AppendVarint(protowire.AppendTag(nil, 4, protowire.VarintType), uint64(expiry.UnixMilli())),
-		field(5, operation),
 	}, nil)
+	for _, p := range puts {
+		call := field(1, append(field(1, p.key), field(2, p.value)...))
+		body = append(body, field(5, append(field(1, []byte("kv")), field(2, call)...))...)
+	}
 	signature := ed25519.Sign(sender, append([]byte("quorate.transaction.v1"), body...))
 	return append(field(1, body), field(2, signature)...)
 }

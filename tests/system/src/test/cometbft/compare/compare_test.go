@@ -49,12 +49,38 @@ func putVector() (put vector, chainID []byte) {
 }
 
 func TestTransactionsAreThoseOfTheSpecification(t *testing.T) {
-	put, chainID := putVector()
+	blue, chainID := putVector()
 
-	signed := signedPut(ed25519.NewKeyFromSeed(unhex(put.Seed)), chainID, unhex(put.Salt), time.UnixMilli(put.ExpiryMillis),
-		[]byte("alice/colour"), []byte("blue"))
+	transaction := signed(ed25519.NewKeyFromSeed(unhex(blue.Seed)), chainID, unhex(blue.Salt), time.UnixMilli(blue.ExpiryMillis),
+		put{[]byte("alice/colour"), []byte("blue")})
 
-	expect(t, "the transaction", signed, unhex(put.Transaction))
+	expect(t, "the transaction", transaction, unhex(blue.Transaction))
+}
+
+func TestTheApplicationOfCometBFTWritesEachKeyOfATransaction(t *testing.T) {
+	database := db.NewMemDB()
+	application := store.New(store.Minimal(database))
+	transaction := signed(ed25519.NewKeyFromSeed(random(32)), random(32), random(16), time.Now(),
+		put{[]byte("a"), []byte("1")}, put{[]byte("b"), []byte("2")})
+
+	must(application.FinalizeBlock(t.Context(), &abci.RequestFinalizeBlock{Txs: [][]byte{transaction}}))
+	must(application.Commit(t.Context(), nil))
+
+	expect(t, "the values", string(must(database.Get([]byte("a"))))+string(must(database.Get([]byte("b")))), "12")
+}
+
+func TestTheRateOfALogCountsTheTimeOfItsLastCallAndAFailureSpoilsIt(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		slow := func(context.Context) (int, error) {
+			time.Sleep(2 * time.Second)
+			return 100, nil
+		}
+		refused := func(context.Context) (int, error) { return 100, os.ErrPermission }
+
+		expect(t, "the rate", must(appendFor(3*time.Second, []appender{slow, slow})), 100)
+		_, err := appendFor(3*time.Second, []appender{slow, refused})
+		expect(t, "the error", err, os.ErrPermission)
+	})
 }
 
 func TestTheApplicationOfCometBFTWritesOnlyWhatIsSignedAndAnswersAfterTheCommit(t *testing.T) {

@@ -1,4 +1,5 @@
-// This program measures four validators of Quorate and then four of CometBFT, with and without IAVL, and prints the table of the README.
+// This program measures four validators of Quorate and then four of CometBFT, with and without IAVL, and prints the tables of the README.
+// The table for logs also has Kafka.
 // scripts/cometbft-benchmark builds and runs it. The method is in docs/internals/benchmarks.md.
 package main
 
@@ -20,6 +21,11 @@ var (
 	launcher        = flag.String("launcher", "", "the quorate command")
 	quorateVersion  = flag.String("quorate", "", "the version of Quorate")
 	cometbftVersion = flag.String("cometbft", "", "the version of CometBFT")
+	kafkaVersion    = flag.String("kafka", "", "the version of Kafka")
+	kafkaClassPath  = flag.String("kafka-class-path", "", "the file with the class path of Kafka")
+	kafkaWriters    = flag.String("kafka-writers", "", "the file Writers.java")
+	javaProgram     = flag.String("java", "java", "the Java that runs Kafka")
+	only            = flag.String("only", "", "log or transactions, for one of the two tables")
 	withLinks       = flag.Bool("links", false, "measure over wide-area links too; needs a new network namespace")
 	steadyRate      = flag.Int("rate", 0, "the transactions a second of the steady load")
 	scale           = flag.Float64("scale", 1, "the factor for all durations")
@@ -54,8 +60,27 @@ func main() {
 		wan = startLinks(ports)
 		defer wan.stop()
 	}
+	if *only != "transactions" {
+		fmt.Println(compareLogs(ports))
+	}
+	if *only != "log" {
+		fmt.Print(compareTransactions(ports, wan))
+	}
+}
+
+var systems = []system{quorate{}, cometbft{iavl: true}, cometbft{}}
+
+func compareLogs(ports ports) string {
+	var columns []logColumn
+	for _, system := range systems {
+		columns = append(columns, measureLog(newNetwork(system, ports, false)))
+	}
+	return logTable(append(columns, kafka{syncs: true}.measureLog(ports), kafka{}.measureLog(ports)))
+}
+
+func compareTransactions(ports ports, wan *links) string {
 	var columns []column
-	for _, system := range []system{quorate{}, cometbft{iavl: true}, cometbft{}} {
+	for _, system := range systems {
 		figures := column{title: system.title()}
 		figures.measureLoopback(newNetwork(system, ports, false))
 		if wan != nil {
@@ -63,7 +88,7 @@ func main() {
 		}
 		columns = append(columns, figures)
 	}
-	fmt.Print(table(columns, *steadyRate, seconds(coldSeconds)))
+	return table(columns, *steadyRate, seconds(coldSeconds))
 }
 
 func (c *column) measureLoopback(n *network) {

@@ -167,7 +167,7 @@ func startProcess(command *exec.Cmd, logFile string) *process {
 	output := must(os.Create(logFile))
 	defer output.Close()
 	command.Stdout, command.Stderr = output, output
-	command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	command.SysProcAttr = endsWithParent()
 	succeed(command.Start())
 	p := &process{command, logFile, make(chan struct{})}
 	go func() {
@@ -176,6 +176,8 @@ func startProcess(command *exec.Cmd, logFile string) *process {
 	}()
 	return p
 }
+
+func endsWithParent() *syscall.SysProcAttr { return &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL} }
 
 func (p *process) requireRunning() {
 	select {

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"context"
 	"crypto/aes"
 	"crypto/cipher"
 	"crypto/ed25519"
@@ -9,13 +10,18 @@ import (
 	"encoding/json"
 	"fmt"
 	"log"
+	"log/slog"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
+	"sync/atomic"
 
 	"golang.org/x/crypto/scrypt"
+
+	sdk "quorate.io/sdk/go"
 )
 
 // A system has all that differs between the columns. All answer the same calls.
@@ -27,6 +33,8 @@ type system interface {
 	prepare(n *network) []*exec.Cmd
 	// authorize gives a client what it needs to write through a validator. It may fail until that has started.
 	authorize(n *network, i int, c *client) error
+	// appender returns one of a load's writers, which are spread over the validators.
+	appender(n *network, writer int, load logLoad) appender
 }
 
 func member(i int) string { return fmt.Sprint("validator-", i+1) }
@@ -91,6 +99,25 @@ func (q quorate) authorize(n *network, i int, c *client) error {
 	return nil
 }
 
+// The project's client has the node sign, numbers the entries so that each arrives once, and proves the outcomes.
+func (quorate) appender(n *network, writer int, load logLoad) appender {
+	const bytesOfCall = 4_000_000
+	node := n.clients[writer%validators]
+	client := must(sdk.NewClient(sdk.Config{
+		Genesis: must(sdk.LoadGenesis(filepath.Join(n.home, "testnet", "genesis.json"))),
+		Nodes:   []sdk.Node{{URL: node.url, Token: node.token}},
+		Logger:  slog.New(slog.DiscardHandler),
+	}))
+	return func(ctx context.Context) (int, error) {
+		var entries []sdk.NewEntry
+		for data := range slices.Chunk(random(bytesOfCall), load.entryBytes) {
+			entries = append(entries, sdk.NewEntry{Data: data})
+		}
+		_, err := client.AppendAll(ctx, fmt.Sprint(node.member, "/load-", writer), entries, nil)
+		return len(entries), err
+	}
+}
+
 // decryptKey opens an Ed25519 key file of Quorate.
 func decryptKey(file, passphrase []byte) ed25519.PrivateKey {
 	var key struct {
@@ -132,6 +159,22 @@ func (c cometbft) prepare(n *network) (commands []*exec.Cmd) {
 		commands = append(commands, exec.Command(filepath.Join(*work, "validator"), arguments...))
 	}
 	return commands
+}
+
+// A writer keeps its order by waiting for each transaction, which writes each entry under a new key. All writers together fill
+// most of a block.
+func (cometbft) appender(n *network, writer int, load logLoad) appender {
+	const bytesOfBlock, overheadOfPut = 800_000, 50
+	node := n.clients[writer%validators]
+	prefix, index := random(4), 0
+	return func(ctx context.Context) (int, error) {
+		puts := make([]put, bytesOfBlock/load.writers/(load.entryBytes+overheadOfPut))
+		for i := range puts {
+			index++
+			puts[i] = put{fmt.Appendf(nil, "%x/%010d", prefix, index), random(load.entryBytes)}
+		}
+		return len(puts), node.submit(ctx, new(atomic.Int64), puts...)
+	}
 }
 
 // The application lets any key write, and ignores the token.

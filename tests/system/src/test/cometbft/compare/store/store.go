@@ -1,10 +1,11 @@
 // Package store is the application of CometBFT in the comparison. It takes Quorate's transactions, checks each signature
-// once, and writes one key. It has no permissions, quotas, snapshots or lasting protection against replays.
+// once, and writes their keys. It has no permissions, quotas, snapshots or lasting protection against replays.
 package store
 
 import (
 	"context"
 	"crypto/sha256"
+	"iter"
 	"sync"
 	"sync/atomic"
 
@@ -62,9 +63,11 @@ func (a *Application) FinalizeBlock(_ context.Context, block *abci.RequestFinali
 		if !results[i].IsOK() {
 			continue
 		}
-		put := field(tx, 1, 5, 2, 1) // the body, its operation, the call, and the put
-		if err := a.keys.Set(field(put, 1), field(put, 2)); err != nil {
-			return nil, err
+		for operation := range fields(field(tx, 1), 5) {
+			put := field(operation, 2, 1) // the call, and its put
+			if err := a.keys.Set(field(put, 1), field(put, 2)); err != nil {
+				return nil, err
+			}
 		}
 		a.executed = append(a.executed, known)
 	}
@@ -115,17 +118,29 @@ func (s *state) verify(tx []byte) (code uint32) {
 
 // field follows a path of field numbers into a Protobuf message. It returns nil if there is no such field.
 func field(message []byte, path ...protowire.Number) []byte {
-	for len(path) > 0 {
-		number, _, length := protowire.ConsumeField(message)
-		switch {
-		case length < 0:
-			return nil
-		case number != path[0]:
-			message = message[length:]
-		default:
-			message, _ = protowire.ConsumeBytes(message[protowire.SizeTag(number):])
-			path = path[1:]
+	if len(path) == 0 {
+		return message
+	}
+	for first := range fields(message, path[0]) {
+		return field(first, path[1:]...)
+	}
+	return nil
+}
+
+// fields yields each value of a repeated field.
+func fields(message []byte, wanted protowire.Number) iter.Seq[[]byte] {
+	return func(yield func([]byte) bool) {
+		for rest := message; len(rest) > 0; {
+			number, _, length := protowire.ConsumeField(rest)
+			if length < 0 {
+				return
+			}
+			if number == wanted {
+				if value, _ := protowire.ConsumeBytes(rest[protowire.SizeTag(number):]); !yield(value) {
+					return
+				}
+			}
+			rest = rest[length:]
 		}
 	}
-	return message
 }

@@ -1,15 +1,10 @@
 package io.quorate.system.fuzz;
 
-import static io.quorate.system.fuzz.Oracles.canonical;
 import static io.quorate.system.fuzz.Oracles.decoded;
-import static io.quorate.system.fuzz.Oracles.require;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
-import io.quorate.api.application.Applications;
 import io.quorate.api.governance.OwnerRequestText;
-import io.quorate.api.receipt.CallDecoder;
-import io.quorate.chain.Chain;
 import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.members.KeyPossession;
@@ -22,7 +17,6 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
@@ -41,21 +35,13 @@ import io.quorate.modules.values.KvCalls;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.codec.StoredForms;
-import io.quorate.protocol.memory.MemoryState;
-import io.quorate.protocol.port.Application.BlockContext;
-import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
-import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
-import io.quorate.protocol.types.TransactionResult;
-import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteSubject;
@@ -90,15 +76,11 @@ final class ExecutionTarget implements FuzzTarget {
     private final Opening open = policy.request("open", expiry);
     private final Opening approved = policy.request("approved", expiry);
     private final Opening amendment = policy.amendment("open", expiry);
-    private final List<Throwable> moduleErrors = new ArrayList<>();
-    private final Chain chain = new Chain(
-            genesis, Applications.modules().all(), SCHEME, SCHEME, (module, method, error) -> moduleErrors.add(error));
-    private final MemoryState state = new MemoryState();
+    private final FuzzChain fuzzed = new FuzzChain(genesis);
 
     ExecutionTarget() {
-        state.apply(chain.genesis(genesis).changes());
         // The names that the golden operations use.
-        Transaction registrations = transaction(
+        Transaction registrations = fuzzed.transaction(
                 SENDER,
                 List.of(
                         KeyPossession.registerInstance("alice/i", VOTER, OWNER.publicKey(), List.of(""))
@@ -120,8 +102,8 @@ final class ExecutionTarget implements FuzzTarget {
                         append("@shared", "first", 1),
                         append("@attested", "first", 1),
                         KvCalls.put("alice/k", Bytes.ofText("v")).encode()));
-        setUp(1, registrations);
-        setUp(2, transaction(VOTER.publicKey(), List.of(commit("t"))));
+        fuzzed.setUp(1, registrations);
+        fuzzed.setUp(2, fuzzed.transaction(VOTER.publicKey(), List.of(commit("t"))));
     }
 
     /** Each of these succeeds, except the pruning, which comes before the end of the retention. */
@@ -150,12 +132,6 @@ final class ExecutionTarget implements FuzzTarget {
                 Sha256.hash(instance.getBytes(StandardCharsets.UTF_8)).toBytes());
         return KeyPossession.registerInstance(instance, key, OWNER.publicKey(), List.of())
                 .encode();
-    }
-
-    private void setUp(int height, Transaction setup) {
-        Execution done = (Execution) chain.execute(state, block(height, false), List.of(setup));
-        require(done.results().get(0) instanceof TransactionResult.Ok, "the setup succeeds");
-        state.apply(done.changes());
     }
 
     private byte[] secret(String topic, BlockTime commits) {
@@ -195,11 +171,11 @@ final class ExecutionTarget implements FuzzTarget {
             seeds.add(HexFormat.of().parseHex(line.substring(line.indexOf(' ') + 1)));
         }
         for (byte[] evidence : GoldenSeeds.of("evidence-*")) {
-            seeds.add(chain.evidenceOperation(StoredForms.evidence(evidence)));
+            seeds.add(fuzzed.chain.evidenceOperation(StoredForms.evidence(evidence)));
         }
         VoteSubject finalize = VoteSubject.finalize(
                 Round.of(1, 1), View.ZERO, new BlockId(genesis.validators().hash()));
-        seeds.add(chain.evidenceOperation(
+        seeds.add(fuzzed.chain.evidenceOperation(
                 Evidence.of(voteOfBob(VoteSubject.nullify(finalize.round())), voteOfBob(finalize))
                         .orElseThrow()));
         seeds.add(KeyPossession.registerInstance(
@@ -269,11 +245,7 @@ final class ExecutionTarget implements FuzzTarget {
 
     @Override
     public boolean accepts(byte[] input) {
-        moduleErrors.clear();
         ByteString bytes = ByteString.copyFrom(input);
-        for (ModuleSpec module : Applications.modules().specs()) {
-            chain.query(state, new Height(2), genesis.time(), module.name(), bytes);
-        }
         Optional<OwnerRequest> request = decoded(() -> OwnerRequests.decode(bytes));
         if (request.isPresent()) {
             // What an owner reads before signing a request or proposal file.
@@ -282,53 +254,6 @@ final class ExecutionTarget implements FuzzTarget {
         byte[] operation = request.map(valid -> OwnerRequests.operation(OwnerRequests.sign(valid, OWNER))
                         .encode())
                 .orElse(input);
-        boolean wellFormed = executes(SENDER, operation) | executes(VOTER.publicKey(), operation);
-        if (!moduleErrors.isEmpty()) {
-            throw new AssertionError("a built-in module threw", moduleErrors.get(0));
-        }
-        return wellFormed;
-    }
-
-    private boolean executes(PublicKey sender, byte[] operation) {
-        Optional<Transaction> transaction = decoded(() -> transaction(sender, List.of(operation)));
-        if (transaction.isEmpty()) {
-            return false;
-        }
-        chain.checkInclusion(state, genesis.time(), transaction.get());
-        chain.checkAdmission(state, genesis.time(), transaction.get());
-        chain.share(state, transaction.get());
-        List<Transaction> body = List.of(transaction.get());
-        if (!(chain.execute(state, block(3, true), body) instanceof Execution done)) {
-            return false;
-        }
-        require(
-                chain.propose(state, block(3, true), body, () -> Long.MAX_VALUE) instanceof Execution proposed
-                        && proposed.stateRoot().equals(done.stateRoot()),
-                "the proposer and the voters reach the same state");
-        require(
-                canonical(StoredForms.encode(done.results()), StoredForms::results, StoredForms::encode)
-                        .isPresent(),
-                "the stored result can be read");
-        // What the explorer and a receipt show of the transaction.
-        new CallDecoder(chain.schemas())
-                .decode(transaction.get(), done.results().get(0))
-                .forEach(call -> Oracles.requirePrintable(call.name()));
-        return !(done.results().get(0) instanceof TransactionResult.Failed failed
-                && failed.code().equals("MALFORMED_OPERATION"));
-    }
-
-    private BlockContext block(int height, boolean last) {
-        return new BlockContext(
-                new Height(height),
-                new Epoch(1),
-                genesis.time().plus(Duration.ofSeconds(height)),
-                genesis.validators(),
-                new ValidatorIndex(0),
-                last);
-    }
-
-    private Transaction transaction(PublicKey sender, List<byte[]> operations) {
-        return new Transaction.Draft(genesis.chain(), sender, new Transaction.Salt(0, 0), expiry, operations)
-                .signed(Signature.of(new byte[64]));
+        return fuzzed.accepts(input, operation, SENDER, VOTER.publicKey());
     }
 }

@@ -1,15 +1,18 @@
 package io.quorate.system.fuzz;
 
+import io.quorate.api.module.rules.ModuleClassesTarget;
 import io.quorate.apps.abci.core.BatchesTarget;
 import io.quorate.apps.abci.genesis.ApplicationGenesisTarget;
 import io.quorate.apps.abci.rpc.CometRequestsTarget;
 import io.quorate.apps.abci.runtime.AbciResponsesTarget;
 import io.quorate.apps.log.cli.LogFilesTarget;
 import io.quorate.cli.keys.KeyFilesTarget;
+import io.quorate.client.DisclosuresTarget;
 import io.quorate.client.ReceiptsTarget;
 import io.quorate.network.p2p.discovery.PeersTarget;
 import io.quorate.node.rpc.RequestsTarget;
 import io.quorate.node.rpc.access.ScopesTarget;
+import io.quorate.node.rpc.jwt.JwtsTarget;
 import io.quorate.node.snapshot.SnapshotFileTarget;
 import io.quorate.node.snapshot.SnapshotTarget;
 import java.nio.file.Files;
@@ -29,6 +32,12 @@ public final class FuzzDriver {
             Map.entry("abci-responses", scratch -> new AbciResponsesTarget()),
             Map.entry("answers", AnswersTarget::new),
             Map.entry("approvals", scratch -> new ApprovalsTarget()),
+            Map.entry("disclosures", scratch -> new DisclosuresTarget()),
+            Map.entry("envelopes", scratch -> new EnvelopesTarget()),
+            Map.entry("jwts", JwtsTarget::new),
+            Map.entry("log-calls", scratch -> new LogCallsTarget()),
+            Map.entry("log-records", scratch -> new LogRecordsTarget()),
+            Map.entry("module-classes", scratch -> new ModuleClassesTarget()),
             Map.entry("execution", scratch -> new ExecutionTarget()),
             Map.entry("genesis", scratch -> new GenesisTarget()),
             Map.entry("key-files", KeyFilesTarget::new),

@@ -15,6 +15,7 @@ import tools.jackson.dataformat.toml.TomlMapper;
  * @param minutes how long further rounds of faults follow the first one
  * @param restSeconds the time between a recovery and the next fault
  * @param upgrade the release to which all nodes are upgraded during the first round
+ * @param modules the versions of built-in modules, such as {@code log=3}, to which the members upgrade the chain after the first round
  * @param chain options of {@code quorate testnet}, without their leading dashes
  * @param loads the loads besides the puts
  */
@@ -23,6 +24,7 @@ public record Manifest(
         int minutes,
         int restSeconds,
         Optional<String> upgrade,
+        List<String> modules,
         Map<String, String> chain,
         List<NodePlan> nodes,
         AnsweredWrites.Plan puts,
@@ -47,6 +49,7 @@ public record Manifest(
                 top.number("minutes", 0, 0, MAX_MINUTES),
                 top.number("rest-seconds", 0, 0, 3_600),
                 top.text("upgrade"),
+                top.texts("modules"),
                 top.table("chain").options(),
                 nodes,
                 AnsweredWrites.Plan.read(loads.table("puts")),
@@ -94,6 +97,7 @@ public record Manifest(
                 otherMinutes.orElse(minutes),
                 restSeconds,
                 upgrade,
+                modules,
                 chain,
                 nodes,
                 puts,

@@ -65,6 +65,14 @@ final class ManifestRun {
         for (Step step : schedule.nextRound()) {
             take(step, network, faults, puts);
         }
+        for (String module : manifest.modules()) {
+            try (ConcurrentClients burst = new ConcurrentClients()) {
+                beginBurst(burst);
+                network.upgradeModule(module);
+                burst.awaitAll();
+            }
+            report("The chain runs " + module + ", and all nodes agree on block " + network.checkRunning() + ".");
+        }
         Queue<Step> further = new ArrayDeque<>();
         while (elapsed().toMinutes() < manifest.minutes()) {
             if (further.isEmpty()) {
@@ -84,8 +92,7 @@ final class ManifestRun {
     private void take(Step step, TestNetwork network, NetworkFaults faults, AnsweredWrites puts) throws Exception {
         report("Step " + (bursts + 1) + ": " + step + ".");
         try (ConcurrentClients burst = new ConcurrentClients()) {
-            loads.forEach(load -> load.burst(bursts, burst));
-            bursts++;
+            beginBurst(burst);
             TimeUnit.MILLISECONDS.sleep(step.leadMillis());
             for (NodeFault fault : step.faults()) {
                 faults.begin(fault);
@@ -106,6 +113,11 @@ final class ManifestRun {
             report("  All nodes serve after " + recovery + " s, and agree on block " + network.checkRunning() + ".");
         }
         TimeUnit.SECONDS.sleep(manifest.restSeconds());
+    }
+
+    private void beginBurst(ConcurrentClients threads) {
+        loads.forEach(load -> load.burst(bursts, threads));
+        bursts++;
     }
 
     /** Waits until the faults are to end. If the other validators are a quorum, they must finalize writes meanwhile. */

@@ -6,9 +6,11 @@ import io.quorate.cli.CommandResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
 import io.quorate.network.http.TestAuthority;
+import io.quorate.node.cluster.Await;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.system.support.Cli;
+import io.quorate.system.support.Rpc;
 import io.quorate.system.support.SignedVotes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -142,6 +144,34 @@ public final class TestNetwork implements AutoCloseable {
         command(with(
                 List.of("member", "add-key", proof.toString(), "--rpc-timeout=2m"),
                 with(files.ownerOptions(member), through.rpcOptions())));
+    }
+
+    /** Has just enough owners approve a version of a built-in module, such as {@code log=3}, and returns when all nodes run it. */
+    void upgradeModule(String version) throws InterruptedException {
+        List<TestNode> voters = validators().subList(0, (2 * validators().size() + 2) / 3);
+        String proposal = asOwner(
+                voters.getFirst(),
+                "proposal",
+                "new",
+                "--upgrade=" + version.replace('=', '-'),
+                "--built-in=" + version,
+                "--json");
+        String id = Rpc.JSON.readTree(proposal).required("id").asString();
+        voters.stream().skip(1).forEach(voter -> asOwner(voter, "proposal", "approve", id));
+        for (TestNode node : nodes) {
+            Await.until(
+                    version + " at " + node.name(),
+                    node::toString,
+                    () -> node.read("module.list", Map.of())
+                            .required("modules")
+                            .valueStream()
+                            .anyMatch(module ->
+                                    version.equals(module.path("name").asString() + "=" + module.path("version"))));
+        }
+    }
+
+    private String asOwner(TestNode validator, String... words) {
+        return command(with(with(List.of(words), files.ownerOptions(validator.name())), validator.rpcOptions()));
     }
 
     public void awaitReady() throws InterruptedException {

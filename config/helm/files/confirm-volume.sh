@@ -9,7 +9,7 @@ trap 'exit 1' TERM
 [ ! -e "$1/format" ] || exit 0
 if [ ! -e "$1/confirmed" ]; then
   echo "This volume is new, so it has no record of the votes that the validator has signed."
-  echo "If the validator has run before, first take the precautions in docs/operate/lost-disk.md."
+  echo "If the validator has run before, first take the precautions in docs/operate/recovery.md#a-disk-is-lost."
   echo "To start the validator, run: $2"
 fi
 until [ -e "$1/confirmed" ]; do

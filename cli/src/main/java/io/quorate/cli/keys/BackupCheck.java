@@ -112,7 +112,7 @@ record BackupCheck(LoadedBackup backup, Terminal terminal) {
         if (!problems.isEmpty()) {
             throw OperatorException.failure(title() + " cannot restore a working node: " + String.join("; ", problems)
                     + ". If the node works, make a new one with quorate key backup; otherwise try an earlier one, or see"
-                    + " docs/operate/lost-key.md" + more);
+                    + " docs/operate/recovery.md#a-key-is-lost" + more);
         }
     }
 

@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
         header = "Put the files of quorate key backup in place, on a new disk or machine.",
         description =
                 "%nThe command writes only below --dir, unless you pass --absolute-paths. It replaces no file, so it is safe to"
-                        + " repeat. Run it as the user of the node, and read docs/operate/lost-disk.md before you start that."
+                        + " repeat. Run it as the user of the node, and read docs/operate/recovery.md#a-disk-is-lost before you start that."
                         + " To test a backup, use --check.%n",
         sortOptions = false,
         footer = {

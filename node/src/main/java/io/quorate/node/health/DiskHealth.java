@@ -62,7 +62,7 @@ public record DiskHealth(Optional<Stall> stall, List<DatabaseDamage> damage) {
                         : new Problem(
                                 "the database had I/O errors (" + parts + "): requests for that data may fail",
                                 "fix the I/O error that the node's log shows, then restart the node; if the disk is"
-                                        + " failing, see docs/operate/lost-disk.md"));
+                                        + " failing, see docs/operate/recovery.md#a-disk-is-lost"));
     }
 
     /** The stall and the damage. */

@@ -47,7 +47,7 @@ public record MemberProblem(String problem, String remedy) {
             return Optional.of(new MemberProblem(
                     "this node's operator key " + operator.address()
                             + " was revoked, so it cannot write, register instances or declare that it is ready for an upgrade",
-                    "give the node a new operator key: see docs/operate/lost-key.md"));
+                    "give the node a new operator key: see docs/operate/recovery.md#a-key-is-lost"));
         }
         return Optional.empty();
     }

@@ -25,7 +25,7 @@ public enum NodeSigning {
     /** The remedy for {@link #WRONG_KEY}. */
     public static final String WRONG_KEY_ADVICE =
             "copy the keystore to a safe place, then restore it from a backup made after"
-                    + " the last key rotation; without one, have the owner replace the key: see docs/operate/lost-key.md";
+                    + " the last key rotation; without one, have the owner replace the key: see docs/operate/recovery.md#a-key-is-lost";
 
     private final String text;
 

@@ -106,7 +106,7 @@ final class ValidatorFindings {
             found.add(FindingCode.PEER_KEY
                     .found(
                             name + " is running with a key other than the one on chain",
-                            diagnose + "; if its key is lost, see docs/operate/lost-key.md")
+                            diagnose + "; if its key is lost, see docs/operate/recovery.md#a-key-is-lost")
                     .about(name));
         } else if (!validator.isPresent()) {
             missing.add(name);

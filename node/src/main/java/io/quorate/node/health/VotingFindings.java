@@ -123,7 +123,7 @@ final class VotingFindings {
                     "the chain names consensus key " + lacking.get().brief() + " for validator " + name
                             + " in the coming epochs, and this node does not have that key",
                     "give this node or its signer that key, unless another node takes over with it; if nobody of your"
-                            + " member has it, see docs/operate/lost-key.md"));
+                            + " member has it, see docs/operate/recovery.md#a-key-is-lost"));
         }
         return inSet
                 ? Optional.empty()

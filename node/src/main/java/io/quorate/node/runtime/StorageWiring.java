@@ -69,7 +69,7 @@ final class StorageWiring {
         if (journal.isCopy() && config.identity().validator()) {
             LOG.warn(
                     "the signing journal in {} is a copy, and may lack this validator's latest votes: make sure that the node"
-                            + " from which it was copied can never start again (docs/operate/lost-disk.md)",
+                            + " from which it was copied can never start again (docs/operate/recovery.md#a-disk-is-lost)",
                     base.journal());
         }
         this.diskReserve = DiskReserve.of(base.database(), store::workingBytes);

@@ -148,7 +148,7 @@ final class Pkcs11Token {
             if (found.length != 1) {
                 throw OperatorException.failure(
                         "token " + label + " has " + (found.length == 0 ? "no key " : "several keys ") + name
-                                + ": connect the token on which it was made, or see docs/operate/lost-key.md");
+                                + ": connect the token on which it was made, or see docs/operate/recovery.md#a-key-is-lost");
             }
             AttributeVector attributes = session.getAttrValues(
                     found[0], PKCS11Constants.CKA_NEVER_EXTRACTABLE, PKCS11Constants.CKA_ALWAYS_SENSITIVE);

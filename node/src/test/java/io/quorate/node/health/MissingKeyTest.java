@@ -56,7 +56,7 @@ class MissingKeyTest {
             assertThat(eve.check().missingKey())
                     .contains(DevelopmentKeys.ALICE.consensus().publicKey());
             assertThat(log.lines())
-                    .filteredOn(line -> line.contains("docs/operate/lost-key.md"))
+                    .filteredOn(line -> line.contains("docs/operate/recovery.md#a-key-is-lost"))
                     .hasSize(1);
         }
         eve.registered = HealthFixture.key("ferdie");

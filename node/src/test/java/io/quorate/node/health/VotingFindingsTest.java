@@ -111,7 +111,7 @@ class VotingFindingsTest {
     void aValidatorWithoutItsKeyIsNotToldToStartItself() {
         node.signing = NodeSigning.WRONG_KEY;
         node.lose("alice");
-        assertThat(node.found("wrong_key")).contains("lacks the key", "docs/operate/lost-key.md");
+        assertThat(node.found("wrong_key")).contains("lacks the key", "docs/operate/recovery.md#a-key-is-lost");
 
         node.progress = Progress.STALLED;
         node.lose("bob");

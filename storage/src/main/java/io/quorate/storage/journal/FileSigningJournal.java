@@ -120,7 +120,7 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
         JournalFiles files = files(base, chain, true);
         if (!files.directory().exists(JournalFiles.CURRENT)) {
             throw new StorageException("the signing journal " + files.describe()
-                    + " is missing, so what this validator signed is unknown: see docs/operate/lost-disk.md");
+                    + " is missing, so what this validator signed is unknown: see docs/operate/recovery.md#a-disk-is-lost");
         }
         files.check(reader);
     }

@@ -107,14 +107,15 @@ class FindingRemediesTest {
         Machine machine = network.machine(4);
         String file = "data/keystore/operator.json";
         machine.succeed("member revoke-key " + machine.key(file).publicKey().toHex() + AS_OWNER);
-        Advice.await(machine.client(), "member", "was revoked").says("docs/operate/lost-key.md");
+        Advice.await(machine.client(), "member", "was revoked").says("docs/operate/recovery.md#a-key-is-lost");
 
         machine.close();
         Files.delete(machine.file(file));
         machine.follow(
-                Document.of("operate/lost-key.md")
-                        .blocks("sh")
-                        .get(0)
+                Document.of("operate/recovery.md").blocks("sh").stream()
+                        .filter(block -> block.contains("--purpose node"))
+                        .findFirst()
+                        .orElseThrow()
                         .replace(" node ", " operator ")
                         .replace("node.json", "operator.json")
                         .replace("org-d", machine.name())

@@ -31,13 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class RecoveryTest {
 
-    static final List<String> PAGES = List.of(
-            "operate/recovery.md",
-            "operate/lost-disk.md",
-            "operate/lost-key.md",
-            "operate/lost-machines.md",
-            "operate/chain-restart.md",
-            "operate/storage.md");
+    static final List<String> PAGES = List.of("operate/recovery.md", "operate/chain-restart.md", "operate/storage.md");
 
     private static final String UNPACK = "quorate key restore --in node.backup --passphrase-file passphrase\n";
 
@@ -128,7 +122,7 @@ class RecoveryTest {
         Await.until(
                 "the wrong key to be noticed",
                 all::toString,
-                () -> four.run(diagnose).out().contains("docs/operate/lost-key.md"));
+                () -> four.run(diagnose).out().contains("docs/operate/recovery.md#a-key-is-lost"));
         List<String> before = four.client().validators("publicKey");
         followAsOwnerOfFour(Step.REPLACE_KEY);
         Await.until(
@@ -265,7 +259,7 @@ class RecoveryTest {
         machine.follow("rm -r data genesis.json node.toml");
     }
 
-    /** lost-disk.md, Starting from an old copy: first while the chain runs, and then while it needs this validator. */
+    /** recovery.md, Starting from an old copy: first while the chain runs, and then while it needs this validator. */
     private void startFromAnOldCopy(Machine machine) throws IOException, InterruptedException {
         machine.close();
         machine.follow("cp -a data old-data");

@@ -43,6 +43,8 @@
         <include>abci/docs/*</include>
         <include>approvals/README.md</include>
         <include>approvals/docs/*</include>
+        <include>decisions/README.md</include>
+        <include>decisions/docs/*</include>
       </includes>
     </fileSet>
     <fileSet>
@@ -64,7 +66,6 @@
         <include>SECURITY.md</include>
         <include>examples/**</include>
         <include>sdk/**</include>
-        <include>apps/decisions/README.md</include>
         <include>apps/log/README.md</include>
         <include>apps/abci/wasmd/**</include>
         <include>proof/*.v</include>

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-/** Tests the commands in docs/build/voting.md, and other uses of voting on the command line. */
+/** Tests the commands in apps/decisions/docs/voting.md, and other uses of voting on the command line. */
 @TestInstance(Lifecycle.PER_CLASS)
 class VotingOverRpcTest {
     @AutoClose
@@ -89,7 +89,7 @@ class VotingOverRpcTest {
     @Execution(ExecutionMode.CONCURRENT)
     void theCommandsInVotingMdWork() throws Exception {
         String printed = Walkthrough.follow(
-                new Document(Document.of("build/voting.md")
+                new Document(Document.of("../apps/decisions/docs/voting.md")
                         .text()
                         .replace("--commits-until 45s", "--commits-until 30s")
                         .replace("sleep 46", "sleep 31")),

@@ -68,6 +68,8 @@
         <include>sdk/**</include>
         <include>apps/log/README.md</include>
         <include>apps/abci/wasmd/**</include>
+        <include>simulator/docs/*</include>
+        <include>tests/system/docs/*</include>
         <include>proof/*.v</include>
         <include>protocol/src/test/transcripts/*</include>
         <include>api/src/main/resources/io/quorate/api/module/rules/*.txt</include>

@@ -187,7 +187,7 @@ public final class SimulateCommand implements Callable<Integer> {
             names = "--plan",
             paramLabel = "FILE",
             description =
-                    "Run the attack that this file describes, on a timely network (docs/internals/attack-plans.md).")
+                    "Run the attack that this file describes, on a timely network (simulator/docs/attack-plans.md).")
     private Optional<Path> plan = Optional.empty();
 
     @Option(names = "--search", description = "With --minutes: search for a plan that breaks a guarantee.")

@@ -19,9 +19,10 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that citations between the code and the documentation are complete and correct. */
 class CitationTest {
+    private static final String FOLDERS = "(apps/\\w+/|simulator/|tests/system/)?docs";
     private static final Pattern HEADING = Pattern.compile("(?m)^(#{1,4}) (.+?)\\s*$");
-    private static final Pattern PAGE_PATH = Pattern.compile("\\b(apps/\\w+/)?docs/[\\w/-]+\\.md(#[\\w-]+)?");
-    private static final String MANUAL = "(apps/\\w+/)?docs/.*\\.md";
+    private static final Pattern PAGE_PATH = Pattern.compile("\\b" + FOLDERS + "/[\\w/-]+\\.md(#[\\w-]+)?");
+    private static final String MANUAL = FOLDERS + "/.*\\.md";
 
     private static final Pattern BOOTNODE = Pattern.compile("--bootnodes /ip4/127\\.0\\.0\\.1/tcp/30333/p2p/(\\w+)");
 

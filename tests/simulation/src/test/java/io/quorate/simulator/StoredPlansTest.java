@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("simulation")
 @Tag("full")
 class StoredPlansTest {
-    private static final Path PAGE = Path.of("../../docs/internals/attack-plans.md");
+    private static final Path PAGE = Path.of("../../simulator/docs/attack-plans.md");
 
     @ParameterizedTest
     @MethodSource("io.quorate.simulator.StoredScenarios#plans")

@@ -339,7 +339,7 @@ class SimulateCommandTest {
 
     @Test
     void thePlanOfTheManualIsPrintedInWordsRunAndReplayed() throws IOException {
-        String page = Files.readString(Path.of("../../docs/internals/attack-plans.md"));
+        String page = Files.readString(Path.of("../../simulator/docs/attack-plans.md"));
         Path plan = Files.writeString(directory.resolve("attack.plan"), page.split("```(text)?\n", -1)[1]);
         String trace = directory.resolve("run.trace").toString();
 

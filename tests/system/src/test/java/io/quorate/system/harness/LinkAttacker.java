@@ -51,7 +51,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A process that attacks the links of honest nodes with the keys of one validator (testing.md, Faults). Over a connection without
+ * A process that attacks the links of honest nodes with the keys of one validator (test-network.md, Faults). Over a connection without
  * the consensus key, it sends each node 3.7 MB a second of valid transactions that soon expire, and requests old blocks. Its
  * validator follows the protocol meanwhile. If it is to withhold, it gives a block of 1 MiB to a bare quorum after ten seconds,
  * and falls silent. Or it runs a {@link ParentAttack}.

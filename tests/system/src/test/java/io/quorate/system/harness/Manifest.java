@@ -10,7 +10,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.dataformat.toml.TomlMapper;
 
 /**
- * Describes a run of the test network. testing.md, Manifests, lists the keys.
+ * Describes a run of the test network. test-network.md, Manifests, lists the keys.
  *
  * @param minutes how long further rounds of faults follow the first one
  * @param restSeconds the time between a recovery and the next fault

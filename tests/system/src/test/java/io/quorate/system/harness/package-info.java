@@ -1,6 +1,6 @@
 /**
  * The test network: node processes of a production chain, under loads and faults that a manifest describes. See
- * testing.md, The test network.
+ * test-network.md.
  *
  * <pre>
  *   ManifestCommand --reads--> Manifest

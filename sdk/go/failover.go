@@ -23,7 +23,7 @@ type backlog struct {
 }
 
 // failover makes an attempt at each node in turn, from the current one on, until one succeeds. It begins again while
-// waiting may help (consistency.md, Clients).
+// waiting may help (client-rules.md).
 func failover[T any](
 	ctx context.Context, c *Client, current *atomic.Int32, attempt func(context.Context, *node) (T, error),
 ) (none T, err error) {

@@ -26,7 +26,7 @@ func (c *Client) Follow(ctx context.Context, log string, start Start) iter.Seq2[
 				yield(Entry{}, err)
 				return
 			}
-			// consistency.md, Slow links.
+			// client-rules.md, Slow links.
 			if errors.Is(err, ErrUnavailable) {
 				limit = max(1, limit/8)
 			} else if time.Since(began) < c.timeout/4 {

@@ -1,4 +1,4 @@
-"""How many entries one call of `log.appendBatch` gets (consistency.md, Slow links)."""
+"""How many entries one call of `log.appendBatch` gets (client-rules.md, Slow links)."""
 
 import json
 from collections.abc import Sequence

@@ -1,4 +1,4 @@
-"""Failover between nodes under one deadline (consistency.md, Clients). A deadline is a time of `time.monotonic`."""
+"""Failover between nodes under one deadline (client-rules.md). A deadline is a time of `time.monotonic`."""
 
 import logging
 import threading

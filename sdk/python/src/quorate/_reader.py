@@ -73,7 +73,7 @@ class Reader:
                         self._nodes.pause(0)
                         yield entry
                     after = page.position
-                # consistency.md, Slow links.
+                # client-rules.md, Slow links.
                 try:
                     began, deadline = time.monotonic(), self._nodes.deadline(None)
                     if page and page.position.index >= page.newest:

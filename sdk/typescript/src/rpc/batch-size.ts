@@ -1,4 +1,4 @@
-// How many entries one call of log.appendBatch carries (consistency.md, Slow links).
+// How many entries one call of log.appendBatch carries (client-rules.md, Slow links).
 import { bytesOf, MIB } from "../bytes.js";
 import type { Checked } from "./new-entry.js";
 import { lengthInJson } from "./params.js";

@@ -1,4 +1,4 @@
-// consistency.md, Clients.
+// client-rules.md.
 import { ReceiptRefusedError, wellFormed } from "../errors.js";
 import type { JsonObject } from "../json.js";
 import { anyObject, openObject, optional, text, type Shape } from "../shape.js";

@@ -73,7 +73,7 @@ async function firstPage(read: Read, options: FollowLogOptions): Promise<{ posit
   return { position: { chainId: page.chainId, index: (page.entries[0]?.index ?? page.oldest) - 1n }, page };
 }
 
-/** consistency.md, Slow links. Only the timeout of a single entry counts as an outage. */
+/** client-rules.md, Slow links. Only the timeout of a single entry counts as an outage. */
 function fittingTheLink(read: ReadAtMost, timeoutMillis: number, max: number): Read {
   let limit = max;
   return async (after, waitMillis) => {

@@ -17,7 +17,7 @@ import java.lang.annotation.Target;
  * request is invalid or the node refuses the call, it throws an {@link RpcException}. A last parameter of the type
  * {@link Arguments} gets the whole call.
  *
- * <p>The annotation also decides whether clients repeat a failed call at another node (consistency.md, Clients). They
+ * <p>The annotation also decides whether clients repeat a failed call at another node (client-rules.md). They
  * repeat a method of the scope {@link Scope#READ}, which must therefore change nothing, and an {@link #idempotent} one.
  * They repeat any other method that sends a transaction only if none was sent, and the rest never.
  */

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** One call, which tries the nodes in turn under a single deadline (consistency.md, Clients). Used once. */
+/** One call, which tries the nodes in turn under a single deadline (client-rules.md). Used once. */
 final class FailoverCall {
     /** A read that a stale node refuses. Every node has it, whatever its applications, and its answer is short. */
     private static final String PROBE = "chain.upgrade";

@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 
 /**
  * The heights that nodes have reported to a client. Nothing proves them, so each is kept only while it is needed, and
- * can be corrected: see consistency.md, Clients. Thread-safe.
+ * can be corrected: see client-rules.md. Thread-safe.
  */
 final class ReportedHeights {
     /**

@@ -12,7 +12,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides every retry of the Java clients and the commands (consistency.md, Clients). An object serves one operation,
+ * Decides every retry of the Java clients and the commands (client-rules.md). An object serves one operation,
  * whose loop reports each failure to it. Not thread-safe.
  *
  * <ol>

@@ -92,7 +92,7 @@ public final class VerifyingReader {
         if (connection.allowsStale()) {
             return client.atAnyNode(() -> proveFrom(about, Height.ZERO), isCheckedByCaller);
         }
-        // consistency.md, Clients: a correction is only a node's word, so it counts once no node has proven the greater
+        // client-rules.md: a correction is only a node's word, so it counts once no node has proven the greater
         // height.
         ReportedHeights reported = connection.reported();
         Height known = new Height(Math.max(connection.height().number(), reported.disputed()));

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** consistency.md, Clients: against nodes that answer by a script. */
+/** client-rules.md: against nodes that answer by a script. */
 @Timeout(120)
 class FailoverTest {
     private static final JsonMapper JSON = new JsonMapper();

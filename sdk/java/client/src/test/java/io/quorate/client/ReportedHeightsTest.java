@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** consistency.md, Clients. */
+/** client-rules.md. */
 class ReportedHeightsTest {
     private long now;
     private final ReportedHeights heights = new ReportedHeights(() -> now);

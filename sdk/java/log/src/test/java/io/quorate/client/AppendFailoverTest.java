@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** consistency.md, Clients: an append whose outcome is unknown, against nodes that answer by a script. */
+/** client-rules.md: an append whose outcome is unknown, against nodes that answer by a script. */
 class AppendFailoverTest {
     private static final String LOST = "";
     private static final String TIMED_OUT = "'error':{'code':-32002,'data':{'txId':'a'}}";

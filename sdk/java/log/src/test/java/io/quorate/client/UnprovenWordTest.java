@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** consistency.md, Clients: the unproven word of a node neither stops nor holds a reader. */
+/** client-rules.md: the unproven word of a node neither stops nor holds a reader. */
 class UnprovenWordTest {
     private final List<HttpServer> servers = new ArrayList<>();
     private final LedgerChain chain =

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * consistency.md, Clients: while a validator is isolated, the commands that are given it first move on to another node, and those
+ * client-rules.md: while a validator is isolated, the commands that are given it first move on to another node, and those
  * that are given only it say what is wrong.
  */
 public final class CommandLoad implements BurstLoad {

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * consistency.md, Slow links, on a chain with TLS and tokens. One log gets 20 entries a second, which expire after 10 s. The other has a page
+ * client-rules.md, Slow links, on a chain with TLS and tokens. One log gets 20 entries a second, which expire after 10 s. The other has a page
  * that takes longer on the narrow link than the clients' timeout of 12 s.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Appends to one log by {@code log.appendBatch}. Entries with ids go in one call after another, which keeps their order, and those of a
- * producer in several calls at once. The calls grow for as long as they are answered quickly (consistency.md, Slow links). It trusts the node's
+ * producer in several calls at once. The calls grow for as long as they are answered quickly (client-rules.md, Slow links). It trusts the node's
  * answers. Not thread-safe.
  */
 public final class BatchAppender {

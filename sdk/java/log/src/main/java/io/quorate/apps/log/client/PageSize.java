@@ -6,7 +6,7 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 
-/** Keeps a reader's pages small enough to cross its link within the timeout (consistency.md, Slow links). Not thread-safe. */
+/** Keeps a reader's pages small enough to cross its link within the timeout (client-rules.md, Slow links). Not thread-safe. */
 public final class PageSize {
     /** A node limits the bytes of a page too, so above this number a lower limit may change nothing. */
     private static final int AFTER_FIRST_TIMEOUT = 128;

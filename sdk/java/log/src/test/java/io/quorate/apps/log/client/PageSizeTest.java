@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** consistency.md, Slow links. */
+/** client-rules.md, Slow links. */
 class PageSizeTest {
     private final PageSize pages = new PageSize(8_192, Duration.ofHours(1));
     private final List<Integer> asked = new ArrayList<>();

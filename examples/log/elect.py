@@ -1,4 +1,4 @@
-"""Elects a leader by conditional appends. docs/build/logs.md says what this guarantees, and what it does not."""
+"""Elects a leader by conditional appends. docs/build/recipes.md says what this guarantees, and what it does not."""
 
 import logging
 import re

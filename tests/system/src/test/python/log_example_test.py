@@ -1,4 +1,4 @@
-"""Tests examples/log. BuildPagesTest runs this after docs/build/logs.md, with that page's genesis file and tokens."""
+"""Tests examples/log. BuildPagesTest runs this after logs.md and recipes.md, with their genesis file and tokens."""
 
 import os
 import subprocess

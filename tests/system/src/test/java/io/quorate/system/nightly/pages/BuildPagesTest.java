@@ -75,7 +75,6 @@ class BuildPagesTest {
         theCommandsOfAPagePrintWhatItShows("build/logs.md", directory);
 
         // The recipes append to the same log, and the first page shows its indexes.
-
         theCommandsOfAPagePrintWhatItShows("build/recipes.md", directory);
 
         Programs.Ran ran = Shell.in(directory)

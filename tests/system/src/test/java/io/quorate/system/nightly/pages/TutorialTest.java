@@ -51,7 +51,7 @@ class TutorialTest {
         BrowserScript.install(directory);
 
         Document pages = new Document(Document.of("tutorial.md").text()
-                + Document.of("build/partners.md").text()
+                + Document.of("build/python.md").text()
                 + operatorSteps()
                 + Document.of("../apps/approvals/docs/first-approval.md").text());
 

@@ -1,5 +1,5 @@
 // Gives a new key an instance of the node's member. A devnet lets every local caller do this.
-// On a real network an operator does it once, and the program keeps its key: see docs/build/typescript.md.
+// On a real network an operator does it once, and the program keeps its key: see ../README.md, Sign transactions.
 import {
   createSigner,
   fromHex,

@@ -15,7 +15,7 @@ public final class TypeScriptPackage {
         run(
                 "(cd '" + Path.of("../..").toAbsolutePath() + "' && tar -c"
                         + " --exclude=sdk/typescript/{node_modules,build,dist}"
-                        + " {node,apps/*/plugin}/src/main/resources apps/*/core/src/main/proto"
+                        + " {node,apps/*/plugin}/src/main/resources apps/*/core/src/main/proto apps/approvals/docs"
                         + " dist/src/apps/resources/META-INF/quorate/chain-ids.properties sdk/input-cases.json"
                         + " tests/simulation/src/test/resources/verify"
                         + " sdk/typescript tests/client-benchmark docs config/chains */src/main/proto .editorconfig LICENSE) | tar -x");

@@ -36,7 +36,7 @@ class LiveTypeScriptClientTest {
         local = InProcessCluster.in(directory.resolve("local"))
                 .developmentChain("local")
                 .start();
-        Walkthrough.follow(Document.of("build/typescript.md"), copy.shell(), local.nodes());
+        Walkthrough.follow(Document.of("../sdk/typescript/README.md"), copy.shell(), local.nodes());
     }
 
     @Test

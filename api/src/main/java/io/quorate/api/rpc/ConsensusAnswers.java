@@ -367,7 +367,7 @@ public final class ConsensusAnswers {
             Optional<Long> fullInMillis) {}
 
     public record FindingLine(
-            @Doc("the kind of finding, as listed in docs/operate/findings.md; releases may add codes")
+            @Doc("the kind of finding, as listed in docs/reference/findings.md; releases may add codes")
             String code,
 
             @Doc("critical, warning or info") String level,

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
             "Queries one node, which responds even if consensus has stalled. The exit status is 0 only"
                     + " if new blocks are being finalized. It is 1 otherwise, and also if the node is catching up,"
                     + " has a damaged database or an owner key beside it, or is a validator that is jailed, lacks its key, runs without"
-                    + " --validator or has suspended signing. docs/operate/findings.md explains the codes. If"
+                    + " --validator or has suspended signing. docs/reference/findings.md explains the codes. If"
                     + " no quorum is connected, the command waits several seconds for new blocks."
         },
         footer = {"", "Example:", "  quorate diagnose --rpc http://127.0.0.1:9945"})

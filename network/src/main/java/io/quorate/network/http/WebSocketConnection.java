@@ -211,7 +211,7 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
             partlyWritten = progress;
             written.step(); // a long message over a slow connection makes progress in parts
         }
-        // limits.md, HTTP: clients that do not read are disconnected
+        // node-limits.md, HTTP: clients that do not read are disconnected
         if (written.isStalled(queued.get() > 0)) {
             queued.evict();
         }
@@ -372,7 +372,7 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
         return accepted;
     }
 
-    /** limits.md, HTTP: slow subscribers are disconnected. */
+    /** node-limits.md, HTTP: slow subscribers are disconnected. */
     private void tooSlow() {
         close(
                 WebSocketCloseStatus.POLICY_VIOLATION.code(),

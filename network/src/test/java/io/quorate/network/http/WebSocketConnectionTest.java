@@ -40,7 +40,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Tests {@link WebSocketConnection} in simulated time: limits.md, HTTP. */
+/** Tests {@link WebSocketConnection} in simulated time: node-limits.md, HTTP. */
 class WebSocketConnectionTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final SocketLimits LIMITS =

@@ -26,7 +26,7 @@ public final class ExecutionMonitor implements ExecutionTimer, ModuleErrors {
     private static final int MAX_INCIDENTS = 8;
 
     private static final String REPORT = "tell the module's authors, and have the members upgrade it";
-    private static final String PAGE = " (docs/operate/findings.md, A faulty module)";
+    private static final String PAGE = " (docs/reference/findings.md, A faulty module)";
 
     private final ExecutionTimer laps;
     private final Optional<ExecutionMarks> marks;

@@ -87,7 +87,7 @@ final class ProgressFindings {
         }
         String otherCauses =
                 "if none of them has a finding about its link, clock or disk, one validator may be withholding its blocks"
-                        + " or votes (docs/operate/findings.md, Blocks that leave some out)";
+                        + " or votes (docs/reference/findings.md, Blocks that leave some out)";
         List<Finding> found = new ArrayList<>();
         Participation participation = readings.participation().get();
         List<String> losers = health.validators().stream()

@@ -42,7 +42,8 @@ final class RefusalFindings {
                 code.found(
                         refused + "its node key is revoked, or its member was expelled",
                         "another member can tell which, with quorate member show; to replace a revoked key, run"
-                                + " quorate key generate --purpose node, " + ADD_KEY + " (docs/operate/recovery.md#a-key-is-lost)");
+                                + " quorate key generate --purpose node, " + ADD_KEY
+                                + " (docs/operate/recovery.md#a-key-is-lost)");
             case CHAIN ->
                 code.found(
                         refused + "the nodes are on different chains",

@@ -30,7 +30,7 @@ public record RpcConfig(
         Access access,
         Subscriptions subscriptions,
         Settings settings) {
-    /** The defaults of limits.md, with this address. */
+    /** The defaults of node-limits.md, with this address. */
     public static RpcConfig at(InetSocketAddress bind) {
         return at(bind, Settings.defaults());
     }

@@ -158,7 +158,7 @@ class FeedTest {
         }
     }
 
-    /** limits.md, HTTP: even a filter that matches nothing makes the node read the whole chain. */
+    /** node-limits.md, HTTP: even a filter that matches nothing makes the node read the whole chain. */
     @Test
     void aSubscriberOverItsBudgetGetsOnlyNewBlocks() throws InterruptedException {
         AtomicLong nanos = new AtomicLong();

@@ -365,7 +365,7 @@ class RpcHttpTest {
         }
     }
 
-    /** limits.md, HTTP: the timeout for the first request is shorter than that of a connection that was used before. */
+    /** node-limits.md, HTTP: the timeout for the first request is shorter than that of a connection that was used before. */
     @Test
     void aNewConnectionWithoutARequestIsClosedSoon() {
         HttpLimits hasty = new HttpLimits(
@@ -420,7 +420,7 @@ class RpcHttpTest {
         }
     }
 
-    /** limits.md, HTTP: calls of clients that have used much processor time are delayed. */
+    /** node-limits.md, HTTP: calls of clients that have used much processor time are delayed. */
     @Test
     void aCallOfAClientOverItsBudgetIsDelayed() {
         RpcConfig.Calls oneAtATime = new RpcConfig.Calls(100, 1, 1_024, 4_096, Duration.ofSeconds(5), 100);

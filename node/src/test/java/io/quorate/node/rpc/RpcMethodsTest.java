@@ -141,7 +141,7 @@ class RpcMethodsTest extends LedgerRpcFixture {
                 .isEqualTo("id");
     }
 
-    /** limits.md, HTTP: small requests must be cheap. */
+    /** node-limits.md, HTTP: small requests must be cheap. */
     @Test
     void aBlockWithoutListedTransactionsIsReadByItsHeaderOnly() {
         JsonNode whole = rpc.result("chain.block", "{'height':0}");

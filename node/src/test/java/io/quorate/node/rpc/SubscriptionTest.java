@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** JSON-RPC over WebSocket at {@code /} (rpc.md; limits.md, HTTP). */
+/** JSON-RPC over WebSocket at {@code /} (rpc.md; node-limits.md, HTTP). */
 class SubscriptionTest {
     @TempDir
     Path directory;
@@ -88,7 +88,7 @@ class SubscriptionTest {
         }
     }
 
-    /** limits.md, HTTP: subscriptions resume from a height. */
+    /** node-limits.md, HTTP: subscriptions resume from a height. */
     @Test
     void aSubscriberThatReconnectsMissesNothing() {
         try (RpcHarness rpc = new RpcHarness(directory)) {
@@ -173,7 +173,7 @@ class SubscriptionTest {
         }
     }
 
-    /** limits.md, HTTP: the error for a pruned height has the oldest available one. */
+    /** node-limits.md, HTTP: the error for a pruned height has the oldest available one. */
     @Test
     void subscribingFromAPrunedHeightIsRefusedWithTheOldestOne() {
         try (RpcHarness rpc = new RpcHarness(directory);
@@ -362,7 +362,7 @@ class SubscriptionTest {
         }
     }
 
-    /** limits.md, HTTP: slow subscribers are disconnected. */
+    /** node-limits.md, HTTP: slow subscribers are disconnected. */
     @Test
     @Tag("full")
     void aSubscriberThatDoesNotReadIsDisconnectedWithoutAffectingOthers() throws IOException {

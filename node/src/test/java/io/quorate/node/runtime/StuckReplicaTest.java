@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** limits.md, HTTP: no RPC call waits on the consensus thread, so a stuck or busy node always answers. */
+/** node-limits.md, HTTP: no RPC call waits on the consensus thread, so a stuck or busy node always answers. */
 class StuckReplicaTest {
 
     @TempDir

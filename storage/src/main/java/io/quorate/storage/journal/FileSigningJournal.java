@@ -119,8 +119,9 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
     public static void read(BasePath base, ChainId chain, Consumer<Entry> reader) {
         JournalFiles files = files(base, chain, true);
         if (!files.directory().exists(JournalFiles.CURRENT)) {
-            throw new StorageException("the signing journal " + files.describe()
-                    + " is missing, so what this validator signed is unknown: see docs/operate/recovery.md#a-disk-is-lost");
+            throw new StorageException(
+                    "the signing journal " + files.describe()
+                            + " is missing, so what this validator signed is unknown: see docs/operate/recovery.md#a-disk-is-lost");
         }
         files.check(reader);
     }

@@ -335,7 +335,7 @@ public final class Feed implements AutoCloseable {
         boolean full = subscriber.peer().queued() >= limits.highWaterBytes();
         long stalled = subscriber.fullFor(full, nanos.getAsLong());
         if (stalled > limits.timeout().toNanos()) {
-            // limits.md, HTTP: slow subscribers are disconnected
+            // node-limits.md, HTTP: slow subscribers are disconnected
             subscriber.peer().close(POLICY_VIOLATION, "subscriber too slow: resubscribe from the last height received");
         }
         return full;

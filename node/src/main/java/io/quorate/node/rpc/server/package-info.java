@@ -1,5 +1,5 @@
 /**
- * The RPC's HTTP server: access checks, limits per client, and routing (limits.md, HTTP).
+ * The RPC's HTTP server: access checks, limits per client, and routing (node-limits.md, HTTP).
  *
  * <pre>
  *   http -> AccessPolicy -> RpcServer -> JsonRpc (on workers)

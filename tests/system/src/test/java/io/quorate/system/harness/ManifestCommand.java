@@ -26,8 +26,9 @@ import picocli.CommandLine.Parameters;
         name = "scripts/system-test",
         sortOptions = false,
         header = "Run a test network under the loads and faults of a manifest, and check it.",
-        description = "It needs Linux. A manifest with links or a power loss also needs root. tests/system/docs/test-network.md"
-                + " describes manifests, and tests/system/manifests has examples.",
+        description =
+                "It needs Linux. A manifest with links or a power loss also needs root. tests/system/docs/test-network.md"
+                        + " describes manifests, and tests/system/manifests has examples.",
         exitCodeListHeading = "%nExit status:%n",
         exitCodeList = {"0:All checks have passed.", "1:A check has failed.", "2:The run could not begin."})
 public final class ManifestCommand implements Callable<Integer> {

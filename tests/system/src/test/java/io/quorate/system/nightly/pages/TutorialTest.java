@@ -67,8 +67,9 @@ class TutorialTest {
         StringBuilder steps = new StringBuilder("\n```sh\npushd $TUTORIAL/org-a\nquorate log share orders --close\n");
         for (String page : List.of("operate/membership.md", "operate/recovery.md")) {
             Document.of(page).blocks("sh").stream()
-                    .filter(block -> block.matches(
-                            "(?s)quorate (member set-addresses|proposal parameters|key (rotate|backup|restore .* --check)).*"))
+                    .filter(
+                            block -> block.matches(
+                                    "(?s)quorate (member set-addresses|proposal parameters|key (rotate|backup|restore .* --check)).*"))
                     .forEach(block -> steps.append(block.replace("owner/owner.json", "../offline/org-a/owner.json")
                             .replace("owner-passphrase", "../offline/org-a/passphrase --yes")
                             .replace("key rotate", "key rotate --rpc http://localhost:9944")));

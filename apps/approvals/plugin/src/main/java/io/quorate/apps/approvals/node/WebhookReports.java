@@ -13,6 +13,8 @@ import java.util.function.Supplier;
 
 /** Presents the state of the webhooks as metrics, as findings, and in {@code consensus.health}. Thread-safe. */
 record WebhookReports(Supplier<List<ReceiverStatus>> receivers) {
+    /// A [receiver of notifications](apps/approvals/docs/notifications.md#when-a-receiver-fails) is failing,
+    /// rejects a message, or is disabled because it has answered 410.
     static final String FINDING = "webhook";
 
     /** Registers and returns the meters of the current receivers. */

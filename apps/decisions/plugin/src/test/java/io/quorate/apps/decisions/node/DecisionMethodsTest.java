@@ -66,7 +66,7 @@ class DecisionMethodsTest extends LedgerRpcFixture {
         assertThat(whole.at("/latestDecisions/0/topic").stringValue()).isEqualTo("lunch");
     }
 
-    /** limits.md, HTTP: page sizes are bounded. */
+    /** node-limits.md, HTTP: page sizes are bounded. */
     @Test
     void pagesAreLimitedAndContiguous() {
         for (String instance : List.of("a", "b", "c")) {

@@ -18,6 +18,8 @@ import java.util.TreeMap;
 
 /** Names the members whose programs have other states than the rest (log.md, Attest). Thread-safe. */
 final class DivergenceFindings {
+    /// A member's [copy of a program](docs/build/recipes.md#replicate-a-program) has diverged, or the copies
+    /// disagree so much that no state can be agreed.
     static final String LABEL = "attestation";
 
     private volatile List<Finding> findings = List.of();

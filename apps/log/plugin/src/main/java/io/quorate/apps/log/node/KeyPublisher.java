@@ -30,6 +30,8 @@ import java.util.Optional;
  */
 final class KeyPublisher {
 
+    /// The node lacks the [reader key](docs/build/privacy.md#the-reader-key) that its member has published, or
+    /// cannot create one, so it cannot use private logs.
     static final String LABEL = "reader_key";
 
     /** A publication expires after this time, and is then sent again. */

@@ -22,7 +22,7 @@ class ExampleTest {
             Path.of("../..", "examples/java/src/main/java/example/orders/VoteAndVerify.java");
 
     private static final Path DOCUMENTED =
-            Path.of("../../sdk/java/decisions/src/main/java/io/quorate/sdk/java/decisions/AboutDecision.java");
+            Path.of("../../sdk/java/decisions/src/main/java/io/quorate/apps/decisions/client/AboutDecision.java");
 
     private static final Path PAGE = Path.of("../../docs/build/java.md");
     private static final Path SDK = Path.of("sdk/java/sdk/pom.xml");

@@ -51,7 +51,7 @@ class TutorialTest {
         BrowserScript.install(directory);
 
         Document pages = new Document(Document.of("tutorial.md").text()
-                + Document.of("build/partners.md").text()
+                + Document.of("build/python.md").text()
                 + operatorSteps()
                 + Document.of("../apps/approvals/docs/first-approval.md").text());
 
@@ -67,8 +67,9 @@ class TutorialTest {
         StringBuilder steps = new StringBuilder("\n```sh\npushd $TUTORIAL/org-a\nquorate log share orders --close\n");
         for (String page : List.of("operate/membership.md", "operate/recovery.md")) {
             Document.of(page).blocks("sh").stream()
-                    .filter(block -> block.matches(
-                            "(?s)quorate (member set-addresses|proposal parameters|key (rotate|backup|restore)).*"))
+                    .filter(
+                            block -> block.matches(
+                                    "(?s)quorate (member set-addresses|proposal parameters|key (rotate|backup|restore .* --check)).*"))
                     .forEach(block -> steps.append(block.replace("owner/owner.json", "../offline/org-a/owner.json")
                             .replace("owner-passphrase", "../offline/org-a/passphrase --yes")
                             .replace("key rotate", "key rotate --rpc http://localhost:9944")));

@@ -40,6 +40,7 @@ public final class Dashboard {
             "dom.js",
             "evidence.js",
             "findings.js",
+            "focus.js",
             "format.js",
             "governance.js",
             "history.js",

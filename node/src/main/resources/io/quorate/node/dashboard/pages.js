@@ -107,6 +107,6 @@ export function addBuiltPages(route, build, onError) {
 addEventListener("hashchange", () =>
   keepingPositions(() => {
     for (const visit of visits) visit();
-    showPage().focus({ preventScroll: true });
+    return showPage();
   }),
 );

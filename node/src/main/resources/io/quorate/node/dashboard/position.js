@@ -1,10 +1,22 @@
-// Returns to where the user was on a page, after Back or Forward. The browser cannot, because the content arrives later.
+// Puts the scroll position and the focus where the user expects them after the address has changed: where they were after Back or
+// Forward, and on the pager after paging. The browser cannot, because the content arrives later.
 
-const positions = new Map();
+import { CONTROLS, isUsable } from "./focus.js";
+
+const PAGERS = ".pager :is(a, button, input), section > .head > a";
+
+/** Stands for the part of a page that its address names. */
+const MARKED = { selector: '[aria-current="true"]' };
+
+const places = new Map();
 let visit = begin();
 
 /** Where to scroll once the page is long enough, unless the user scrolls first. */
-let wanted;
+let wantedTop;
+/** What to focus once the page has it, unless the user goes elsewhere first. */
+let wantedControl = MARKED;
+/** The last control of the page that had the focus. A browser may take the focus away before it reports the new address. */
+let lastControl;
 
 history.scrollRestoration = "manual";
 
@@ -14,22 +26,73 @@ function begin() {
   return history.state;
 }
 
-/** Call it when the address has changed, before `show` replaces the old page. */
+/** The target of a pager differs from page to page, but its words do not. */
+const labelOf = (control) =>
+  (control.matches(PAGERS) ? null : control.getAttribute("href")) ?? control.ariaLabel ?? control.textContent;
+
+const within = (page, selector) => Array.from(page.querySelectorAll(selector)).filter(isUsable);
+
+/** Enough to find a control again after its page has been built anew. */
+function describe(control) {
+  const page = control?.closest("main");
+  if (!page) return undefined;
+  const selector = control.matches(PAGERS) ? PAGERS : CONTROLS;
+  const label = labelOf(control);
+  const alike = within(page, selector).filter((one) => labelOf(one) === label);
+  return { page, selector, label, number: alike.indexOf(control) };
+}
+
+/** The last page has no link that goes on, so there another link of the pager takes its place. */
+function find(page, { selector, label = undefined, number = 0 }) {
+  const all = within(page, selector);
+  const alike = all.filter((one) => label === undefined || labelOf(one) === label);
+  return alike[number] ?? alike.at(-1) ?? (selector === PAGERS ? all.findLast((one) => one.matches("a")) : undefined);
+}
+
+/** Call it when the address has changed. `show` replaces the old page, and returns the new one. */
 export function keepingPositions(show) {
-  positions.set(visit, wanted ?? scrollY);
+  const control = describe(lastControl) ?? (wantedControl === MARKED ? undefined : wantedControl);
+  places.set(visit, { top: wantedTop ?? scrollY, control });
   visit = begin();
-  wanted = positions.get(visit) ?? 0;
-  show();
-  restore();
+  const page = show();
+  page.focus({ preventScroll: true });
+  const isPaging = control?.selector === PAGERS && control.page === page;
+  const place = places.get(visit) ?? { top: 0, control: isPaging ? { ...control, isPaging } : MARKED };
+  wantedTop = place.top;
+  wantedControl = place.control;
+  lastControl = undefined;
+  restoreTop();
+  restoreFocus();
 }
 
-function restore() {
-  if (wanted === undefined) return;
-  scrollTo(0, wanted);
-  if (Math.abs(scrollY - wanted) < 1) wanted = undefined;
+function restoreTop() {
+  if (wantedTop === undefined) return;
+  scrollTo(0, wantedTop);
+  if (Math.abs(scrollY - wantedTop) < 1) wantedTop = undefined;
 }
 
-new ResizeObserver(restore).observe(document.body);
+function restoreFocus() {
+  const wanted = wantedControl;
+  const control = wanted && find(document.querySelector("main:not([hidden])"), wanted);
+  if (!control) return;
+  wantedControl = undefined;
+  control.focus({ preventScroll: true });
+  // Who pages with the pointer reads on at the top, but who uses the keyboard must see the focus.
+  if (wanted === MARKED || (wanted.isPaging && control.matches(":focus-visible")))
+    control.scrollIntoView({ block: "center" });
+}
+
+new ResizeObserver(restoreTop).observe(document.body);
+new MutationObserver(restoreFocus).observe(document.body, {
+  subtree: true,
+  childList: true,
+  attributeFilter: ["hidden"],
+});
 for (const action of ["wheel", "keydown", "pointerdown"]) {
-  addEventListener(action, () => (wanted = undefined), { passive: true });
+  addEventListener(action, () => (wantedTop = undefined), { passive: true });
 }
+addEventListener("focusin", () => {
+  if (!document.activeElement.matches(CONTROLS)) return;
+  lastControl = document.activeElement;
+  wantedControl = undefined;
+});

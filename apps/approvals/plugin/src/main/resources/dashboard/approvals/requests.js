@@ -1,10 +1,11 @@
 // The pages of requests: their addresses, the two lists, and the polling of whichever is shown.
 
+import { DISCONNECTED } from "../connection.js";
 import { demonstrationSigners } from "./demo.js";
 import { byId, each, html, mark, memberLink, setText } from "../dom.js";
 import { FileComparison } from "./files.js";
 import { deadline, whole } from "../format.js";
-import { addPages, offer } from "../pages.js";
+import { addPages, markCurrent, offer } from "../pages.js";
 import { patch } from "../patch.js";
 import { downloadReceipt } from "./receipt.js";
 import { addressOf, LIST, policyName, showRequest, showStatus, titleOf } from "./request.js";
@@ -105,6 +106,7 @@ export class Requests {
     if (others !== undefined) {
       showPins(inbox, person, member);
       showLists(waiting, this.#pages.waiting, others, inbox.asOf.timeMillis);
+      markCurrent(byId("requests"));
     }
     if (found === undefined) return;
     setText(byId("request-problem"), found.problem ?? "");
@@ -173,7 +175,7 @@ export class Requests {
       );
       return { ...found, last: last.attempt.summary, related: related.map(({ attempt }) => attempt) };
     } catch (failure) {
-      if (failure.code === 0) throw failure;
+      if (failure.code === DISCONNECTED) throw failure;
       return { problem: `The node cannot show this request: ${failure.message}` };
     }
   }

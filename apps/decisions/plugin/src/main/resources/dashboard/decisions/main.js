@@ -41,11 +41,10 @@ async function refresh() {
   if (!mayHaveChanged && performance.now() - refreshedAt < SLOW_MILLIS) return;
   changesSeen = changes;
   refreshedAt = performance.now();
-  const { chain, decisions } = await totals();
+  const [{ chain, decisions }] = await Promise.all([totals(), refreshPage()]);
   setChainName(chain);
   isInUse = decisions > 0;
   offer("to-decisions", isInUse);
-  await refreshPage();
 }
 
 const totals = async () => (await connection.call("system.get_state", { limit: 0, ...STALE })).summary;

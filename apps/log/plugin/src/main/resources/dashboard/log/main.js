@@ -15,7 +15,6 @@ const ENTRIES = 20;
 const MAX_KEY_BYTES = 1024;
 const SHOWN_KEY_LENGTH = 100;
 const SEARCHED_LOGS = 10_000;
-const PERMISSION_DENIED = -32007;
 const NAME = String.raw`((?:@|[\w.-]{1,64}/\+?)[\w.-]{1,64})`;
 
 /** The entries that were shown last, oldest first. They never change, so a refresh fetches only the others. */
@@ -45,24 +44,7 @@ const ask = (method, params) => connection.find(method, { ...params, consistency
 /** A page is seen by whoever passes the screen, so it never asks for the plain text of a private log. */
 const askEntries = (params) => ask("log.read", isPrivate(params.log) ? { ...params, disclose: false } : params);
 
-async function build(wanted) {
-  try {
-    return { sections: [await builderOf(wanted)(wanted)] };
-  } catch (failure) {
-    if (failure.code !== PERMISSION_DENIED) throw failure;
-    return { sections: [lackOfScope(wanted.title, failure)] };
-  }
-}
-
-/** A token for logs may call only some of the methods that these pages need. */
-function lackOfScope(title, { message }) {
-  const advice = ", which the dashboard needs. To enter another token, open the dashboard in a new tab.";
-  return section(
-    title,
-    html("p", {}, "Your token lacks the scope ", code("read"), advice),
-    note(`The node answers: ${message}.`),
-  );
-}
+const build = async (wanted) => ({ sections: [await builderOf(wanted)(wanted)] });
 
 function builderOf({ page, key, transaction }) {
   if (page === "logs") return logList;

@@ -4,6 +4,10 @@ const CALL_TIMEOUT_MILLIS = 10_000;
 const MAX_BACKOFF_MILLIS = 5_000;
 const NOT_FOUND = -32003;
 
+export const PERMISSION_DENIED = -32007;
+/** The code of a call that had no connection, or has lost it. */
+export const DISCONNECTED = 0;
+
 export class CallError extends Error {
   constructor({ code, message }) {
     super(message);
@@ -63,7 +67,7 @@ export class Connection {
 
   /** The result of a call. */
   call(method, params = {}) {
-    if (!this.isOpen) return Promise.reject(new CallError({ code: 0, message: "not connected" }));
+    if (!this.isOpen) return Promise.reject(new CallError({ code: DISCONNECTED, message: "not connected" }));
     const id = ++this.#lastId;
     return new Promise((resolve, reject) => {
       // A network outage does not close the socket, so a timeout reconnects.
@@ -130,7 +134,7 @@ export class Connection {
     }
     for (const { reject, timer } of this.#pending.values()) {
       clearTimeout(timer);
-      reject(new CallError({ code: 0, message: "the connection was lost" }));
+      reject(new CallError({ code: DISCONNECTED, message: "the connection was lost" }));
     }
     this.#pending.clear();
   }

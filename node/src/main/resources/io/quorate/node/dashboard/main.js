@@ -3,19 +3,19 @@
 
 import { ChainPages } from "./blocks.js";
 import { drawVotes, LatencyPlot, RatePlot } from "./charts.js";
-import { Connection } from "./connection.js";
-import { byId, each, html, mark, memberLink, setText } from "./dom.js";
+import { Connection, DISCONNECTED } from "./connection.js";
+import { byId, each, html, link, mark, memberLink, setText } from "./dom.js";
 import { addEvidencePage, showSlashings } from "./evidence.js";
 import { findingItems, linked } from "./findings.js";
 import { ago, bytes, count, label, millis, percent, short, whole } from "./format.js";
 import { addProposals, showHaltHeight, showMembers, showPending, showUpgrade } from "./governance.js";
 import { History } from "./history.js";
 import { addMemberPage } from "./member.js";
-import { showPage } from "./pages.js";
+import { markCurrent, markOutdated, showPage } from "./pages.js";
 import { addSearch } from "./search.js";
 import { Session } from "./session.js";
 import { showPeers, showStorage, showValidators } from "./tables.js";
-import { summarizeHealth, summarizeRound, summarizeTolerance } from "./verdict.js";
+import { summarizeHealth, summarizeMargin, summarizeRound, summarizeTolerance } from "./verdict.js";
 import { patch } from "./patch.js";
 
 const TOKEN = "quorate.token";
@@ -74,7 +74,7 @@ async function opened() {
   } catch (failure) {
     showError(failure);
   }
-  for (const job of jobs) job.now();
+  for (const job of jobs) job.atOnce();
 }
 
 /**
@@ -133,11 +133,12 @@ function showLink(what, { known = false } = {}) {
     byId("token-text").focus();
   }
   setText(byId("token-answer"), known ? "Authentication failed: invalid token." : "");
+  markOutdated(byId("main"));
   if (what === "waiting") {
-    setText(byId("verdict"), "Disconnected from the node");
-    setText(byId("why"), "Showing the last data received.");
-    showFindings([]);
-    mark(byId("health"), "level", "bad");
+    const why = "What is shown may be out of date. The dashboard reconnects by itself.";
+    showVerdict({ level: "bad", verdict: "Disconnected from the node", why });
+  } else {
+    showVerdict({ level: "unknown", verdict: "waiting for the node" });
   }
 }
 
@@ -155,10 +156,18 @@ byId("token").addEventListener("submit", (event) => {
 
 // ---- polling
 
-/** Shows the failure of a call in the footer. */
-export function showError(failure) {
-  // Code 0 is a lost connection, which the connection indicator shows.
-  if (failure.code !== 0) setText(byId("trouble"), failure.message);
+let troubled; // the job whose failure is shown
+
+/** Shows the failure of a call in the footer. That of a `job` stays until the same job succeeds. */
+export function showError(failure, job = undefined) {
+  // The connection indicator shows this one.
+  if (failure.code === DISCONNECTED) return;
+  troubled = job;
+  setText(byId("trouble"), failure.message);
+}
+
+function clearError(job) {
+  if ([undefined, job].includes(troubled)) setText(byId("trouble"), "");
 }
 
 const jobs = [];
@@ -173,13 +182,17 @@ export function every(period, work, { onAllPages = false } = {}) {
   let earliest = 0;
   const run = async () => {
     const begin = performance.now();
-    if (busy || begin < next || !connection.isOpen || (byId("main").hidden && !onAllPages)) return;
+    if (busy || begin < next || !connection.isOpen) return;
+    if (byId("main").hidden && !onAllPages) {
+      if (troubled === job) clearError(job);
+      return;
+    }
     busy = true;
     try {
       await work();
-      setText(byId("trouble"), "");
+      clearError(job);
     } catch (failure) {
-      showError(failure);
+      showError(failure, job);
     } finally {
       busy = false;
       const done = performance.now();
@@ -192,6 +205,10 @@ export function every(period, work, { onAllPages = false } = {}) {
     now() {
       // Run early, but respect the backoff.
       next = Math.min(next, Math.max(earliest, performance.now() + 100));
+    },
+    atOnce() {
+      next = 0;
+      run();
     },
   };
   jobs.push(job);
@@ -209,9 +226,28 @@ const live = every(250, async () => {
   showRound();
 });
 
-const status = every(1000, async () => {
+async function askHealth() {
+  try {
+    return await connection.call("consensus.health");
+  } catch (failure) {
+    if (failure.code !== DISCONNECTED)
+      showVerdict({ level: "warn", verdict: "The node's health is unknown", why: failure.message });
+    throw failure;
+  }
+}
+
+// Every page tells of a halt, and the verdict is current from the moment that the user returns to the node's page.
+const status = every(1000, async () => (byId("main").hidden ? showHealth(await askHealth()) : refreshStatus()), {
+  onAllPages: true,
+});
+addEventListener("hashchange", () => {
+  showTitle();
+  if (!byId("main").hidden) status.atOnce();
+});
+
+async function refreshStatus() {
   const [health, validators, network, { self }] = await Promise.all([
-    connection.call("consensus.health"),
+    askHealth(),
     connection.call("consensus.validators", { participation: true }),
     connection.call("net.peers"),
     connection.call("consensus.state"),
@@ -224,7 +260,8 @@ const status = every(1000, async () => {
   showPeers(network);
   if (state !== undefined) showRound();
   showFigures(health);
-});
+  if (!byId("main").hidden) markCurrent(byId("main"));
+}
 
 const evidence = every(
   SLOW_MILLIS,
@@ -251,6 +288,7 @@ every(
   async () => {
     identity = await connection.call("consensus.state");
     showWho();
+    showTitle();
   },
   { onAllPages: true },
 );
@@ -259,7 +297,7 @@ const chainPages = new ChainPages(connection, showError);
 every(1000, () => chainPages.refresh(), { onAllPages: true });
 every(1000, addEvidencePage(connection, showError), { onAllPages: true });
 every(2000, addMemberPage(connection, showError), { onAllPages: true });
-every(1000, addSearch(connection, showError), { onAllPages: true });
+every(SLOW_MILLIS, addSearch(connection, showError), { onAllPages: true });
 
 // ---- rendering
 
@@ -346,20 +384,29 @@ function showRound() {
 
 function showHealth(health) {
   final = { height: health.finalizedHeight, millis: health.finalizedTimeMillis };
-  const { level, verdict, why } = summarizeHealth(health);
+  showVerdict({ ...summarizeHealth(health), margin: summarizeMargin(health), findings: health.findings });
+}
+
+/** Shows the banner of the node's page, and if it is bad, a line above all other pages. */
+function showVerdict({ level, verdict, why = "", margin = "", findings = [] }) {
   mark(byId("health"), "level", level);
   setText(byId("verdict"), verdict);
   setText(byId("why"), why);
-  showFindings(health.findings);
-  if (!byId("main").hidden)
-    document.title = `${level === "bad" ? "⚠ " : ""}${state?.self ? label(state.self) : "full node"} · Quorate`;
+  setText(byId("margin"), margin);
+  patch(byId("findings"), ...findingItems(findings, validatorNames()));
+  byId("alarm").hidden = level !== "bad";
+  const more = findings.length === 0 ? why : link("#node", "See the findings");
+  patch(byId("alarm"), ...(level === "bad" ? [html("b", {}, `${verdict}.`), " ", more] : []));
+  showTitle();
+}
+
+function showTitle() {
+  if (byId("main").hidden) return;
+  const name = identity === undefined ? "" : `${identity.self ? label(identity.self) : "full node"} · `;
+  document.title = `${byId("health").dataset.level === "bad" ? "⚠ " : ""}${name}Quorate`;
 }
 
 const validatorNames = () => set?.validators.map(label) ?? [];
-
-function showFindings(findings) {
-  patch(byId("findings"), ...findingItems(findings, validatorNames()));
-}
 
 function showFigures(health) {
   const minute = history.figures(60);

@@ -3,7 +3,7 @@
 import { byId, code, facts, html, link, memberLinks, note, section } from "./dom.js";
 import { whole } from "./format.js";
 import { firstProposals } from "./governance.js";
-import { addBuiltPages } from "./pages.js";
+import { addBuiltPages, go } from "./pages.js";
 import { inline } from "./text.js";
 
 const STALE = { consistency: "stale" };
@@ -22,12 +22,12 @@ export function addSearch(connection, onError) {
     const text = byId("search-text").value.trim();
     // The address of a page at any node of the chain also names one here.
     const page = /^(?:https?:\/\/[^#\s]*)?(#[a-z]+(?:[/?]\S*)?)$/.exec(text)?.[1];
-    location.hash = page ?? `#find/${encodeURIComponent(text.toWellFormed())}`;
+    go(page ?? `#find/${encodeURIComponent(text.toWellFormed())}`);
     byId("search-text").value = "";
   });
   const route = () =>
     location.hash.startsWith("#find/") ? { page: "find", link: "to-blocks", title: "Search" } : undefined;
-  return addBuiltPages(route, async () => ({ sections: await search(connection), complete: true }), onError);
+  return addBuiltPages(route, async (_, isShown) => ({ sections: await search(connection, isShown) }), onError);
 }
 
 /** What was typed, without what sticks to a copied word: invisible characters, quotes, punctuation and the ellipsis of a shortened id. */
@@ -41,8 +41,8 @@ function searched() {
   }
 }
 
-/** Goes to the only page that matches the address, or else lists all that do. */
-async function search(connection) {
+/** Goes to the only page that matches the address, or else lists all that do. A later match does not take the user away. */
+async function search(connection, isShown) {
   const address = location.hash;
   const text = searched();
   // A number may be grouped, or broken over lines, and may follow the word that a command prints before it.
@@ -63,7 +63,7 @@ async function search(connection) {
     ...(isHeight ? [{ href: `#block/${height}`, text: `Block ${whole(height)}` }] : []),
     ...matches.flat(),
   ];
-  if (pages.length === 1 && proposals.length === 0) {
+  if (!isShown && pages.length === 1 && proposals.length === 0) {
     if (location.hash === address) location.replace(pages[0].href);
     return [];
   }

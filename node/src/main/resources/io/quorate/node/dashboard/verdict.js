@@ -15,6 +15,14 @@ export function summarizeHealth({ summary, findings }) {
   };
 }
 
+/** The banner's warning, if by an answer of consensus.health the chain tolerates no further crash. */
+export function summarizeMargin({ toleratedCrashes, notConnected, notVoting }) {
+  if (toleratedCrashes !== 0) return "";
+  return notConnected.length + notVoting.length > 0
+    ? "One more failure can halt the chain."
+    : "The failure of one validator can halt the chain.";
+}
+
 /** How many further faults the chain tolerates, by an answer of consensus.health. */
 export function summarizeTolerance({ toleratedCrashes, toleratedByzantine, quorumConnected }) {
   if (toleratedByzantine === undefined) return "this node cannot tell";

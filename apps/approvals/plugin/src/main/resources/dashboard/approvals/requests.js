@@ -9,11 +9,13 @@ import { addPages, markCurrent, offer } from "../pages.js";
 import { patch } from "../patch.js";
 import { downloadReceipt } from "./receipt.js";
 import { addressOf, LIST, policyName, showRequest, showStatus, titleOf } from "./request.js";
-import { addFinder } from "../search.js";
+import { addFinder, withoutWord } from "../search.js";
 import { SigningForm } from "./signing.js";
 import { quote } from "../text.js";
 
 const PAGE = 24;
+const MAX_PAGE = 100;
+const SEARCHED = 1_000;
 const ADDRESS = new RegExp(`^${LIST}/([^/]+/[^/]+)/(request|amendment)/([^?]+)(?:[?]attempt=([0-9]+))?$`);
 const NAME = /^[ -~]{1,128}$/;
 const STALE = { consistency: "stale" };
@@ -46,6 +48,9 @@ function route() {
   }
 }
 
+const namesIn = (texts) => withoutWord(texts, "request|amendment").filter((name) => NAME.test(name));
+const matchOf = (line) => ({ href: addressOf(line), text: `${titleOf(line)}, under the policy ${line.policy}` });
+
 export class Requests {
   #connection;
   #session;
@@ -77,7 +82,8 @@ export class Requests {
       return route();
     });
     addEventListener("hashchange", refresh);
-    addFinder((name) => this.#named(name));
+    addFinder((texts) => this.#named(namesIn(texts)));
+    addFinder((texts) => this.#namedAlike(namesIn(texts)), { isCostly: true });
   }
 
   async refresh() {
@@ -124,20 +130,21 @@ export class Requests {
   /** One policy after the other, so that many pins do not fill the node's queue of calls. */
   async #lists(policies) {
     const lists = [];
-    for (const policy of policies) lists.push(await this.#list(policy, true), await this.#list(policy, false));
+    for (const policy of policies)
+      lists.push(await this.#list(policy, true, this.#pages.other), await this.#list(policy, false, this.#pages.other));
     return lists;
   }
 
   /** The first pages of a policy's requests or amendments, and whether it has `more`. */
-  async #list(policy, amendments) {
+  async #list(policy, amendments, pages, limit = PAGE) {
     const lines = [];
     let after;
-    for (let page = 0; page < this.#pages.other && (page === 0 || after !== undefined); page++) {
+    for (let page = 0; page < pages && (page === 0 || after !== undefined); page++) {
       const { attempts, next } = await this.#connection.call("approvals.list", {
         policy,
         amendments,
         after,
-        limit: PAGE,
+        limit,
         ...STALE,
       });
       lines.push(...attempts);
@@ -146,20 +153,38 @@ export class Requests {
     return { lines, more: after !== undefined };
   }
 
-  /** The requests and amendments of the pinned policies that have exactly this name. */
-  async #named(name) {
-    if (!NAME.test(name)) return [];
+  /** Each pinned policy, once for its amendments and once for its requests. */
+  async #searchedLists() {
     const { policies } = await this.#connection.call("approvals.waiting", STALE);
+    return policies.flatMap((policy) => [true, false].map((amendments) => ({ policy, amendments })));
+  }
+
+  /** The requests and amendments that have exactly one of these names. */
+  async #named(names) {
     const found = [];
-    for (const policy of policies) {
-      for (const amendments of [true, false]) {
-        const params = { policy, amendments, prefix: name, limit: 1, ...STALE };
-        found.push(...(await this.#connection.call("approvals.list", params)).attempts);
+    for (const list of await this.#searchedLists()) {
+      for (const prefix of names) {
+        found.push(
+          ...(await this.#connection.call("approvals.list", { ...list, prefix, limit: 1, ...STALE })).attempts,
+        );
       }
     }
-    return found
-      .filter((line) => line.name === name)
-      .map((line) => ({ href: addressOf(line), text: `${titleOf(line)}, under the policy ${line.policy}` }));
+    return found.filter(({ name }) => names.includes(name)).map(matchOf);
+  }
+
+  /** The same in other capitals, which the node cannot look up. */
+  async #namedAlike(names) {
+    const wanted = names.map((name) => name.toLowerCase());
+    const found = [];
+    for (const { policy, amendments } of await this.#searchedLists()) {
+      const { lines, more } = await this.#list(policy, amendments, SEARCHED / MAX_PAGE, MAX_PAGE);
+      found.push(...lines.filter(({ name }) => wanted.includes(name.toLowerCase())).map(matchOf));
+      if (more)
+        found.push({
+          remark: `Only the first ${whole(SEARCHED)} names of ${policy} were searched for other capitals.`,
+        });
+    }
+    return found;
   }
 
   /** The attempt with the `last` one of its name and those `related` to it by a renewal, or the `problem` why there is none to show. */

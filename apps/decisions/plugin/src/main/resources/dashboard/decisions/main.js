@@ -4,12 +4,13 @@ import { byId, code, html, link, note, section } from "../dom.js";
 import { whole } from "../format.js";
 import { changes, connection, every, setChainName, showError } from "../main.js";
 import { addBuiltPages, offer } from "../pages.js";
-import { addFinder } from "../search.js";
+import { addFinder, withoutWord } from "../search.js";
 import { inline } from "../text.js";
 import { addressOf, card, VOTES, votesSection } from "./card.js";
 
 const DECISIONS = 12;
-const MAX_TOPIC_LENGTH = 128;
+const MAX_PAGE = 100;
+const SEARCHED = 1_000;
 const SLOW_MILLIS = 5_000;
 const INVALID_PARAMS = -32602;
 const STALE = { consistency: "stale" };
@@ -59,14 +60,41 @@ async function read(topic, offset = 0, limit = 0) {
   }
 }
 
-/** The decision with this topic, or else the latest ones whose topics begin with it. */
-async function findTopics(text) {
-  if (text === "" || text.length > MAX_TOPIC_LENGTH || (await totals()).decisions === 0) return [];
-  const exact = await read(text);
-  const { decisions } = exact
-    ? { decisions: [exact] }
-    : await connection.call("system.quorum.list", { prefix: text, limit: DECISIONS, ...STALE });
-  return decisions.map(({ topic }) => ({ href: addressOf(topic), text: `Decision ${topic}` }));
+/** The latest topics, and the older ones that are one of these names, with or without a member before it. */
+async function topicsToSearch(names, opened) {
+  const pages = [];
+  for (let last = opened; last > Math.max(0, opened - SEARCHED); last -= MAX_PAGE) {
+    pages.push(connection.call("system.quorum.list", { after: String(last), limit: MAX_PAGE, ...STALE }));
+  }
+  const decisions = (await Promise.all(pages)).flatMap((page) => page.decisions);
+  if (opened > SEARCHED) {
+    const { members } = await connection.call("member.list", STALE);
+    for (const name of names) {
+      const owners = name.includes("/") ? [] : members;
+      const topics = [name, ...owners.map((member) => `${member.name}/${name}`)];
+      decisions.push(...(await Promise.all(topics.map((topic) => read(topic)))).filter(Boolean));
+    }
+  }
+  return decisions.map(({ topic }) => topic);
+}
+
+/** The decisions with this topic, with or without its member and in any capitals, or else those whose topics begin with it. */
+async function findTopics(texts) {
+  const names = withoutWord(texts, "decision");
+  const { decisions: opened } = await totals();
+  const topics = await topicsToSearch(names, opened);
+  const matching = (fits) =>
+    topics
+      .filter((topic) =>
+        [topic, topic.slice(topic.indexOf("/") + 1)].some((form) =>
+          names.some((name) => fits(form.toLowerCase(), name.toLowerCase())),
+        ),
+      )
+      .map((topic) => ({ href: addressOf(topic), text: `Decision ${topic}` }));
+  const exact = matching((form, name) => form === name);
+  if (exact.length > 0) return exact;
+  const remark = `A decision before the latest ${whole(SEARCHED)} is found only by its whole name, in the same capitals.`;
+  return [...matching((form, name) => form.startsWith(name)), ...(opened > SEARCHED ? [{ remark }] : [])];
 }
 
 async function list({ to }) {

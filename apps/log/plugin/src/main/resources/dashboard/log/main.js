@@ -7,14 +7,13 @@ import { connection, every, showError } from "../main.js";
 import { addBuiltPages } from "../pages.js";
 import { keyed, withState } from "../patch.js";
 import { receiptButton, verifierLink } from "../receipts.js";
-import { addFinder } from "../search.js";
 import { fieldsOf, inline, valueBox } from "../text.js";
+import { addLogFinders } from "./find.js";
+import { ask, hexOf, isPrivate, MAX_KEY_BYTES, textOf } from "./reading.js";
 
 const LOGS = 50;
 const ENTRIES = 20;
-const MAX_KEY_BYTES = 1024;
 const SHOWN_KEY_LENGTH = 100;
-const SEARCHED_LOGS = 10_000;
 const NAME = String.raw`((?:@|[\w.-]{1,64}/\+?)[\w.-]{1,64})`;
 
 /** The entries that were shown last, oldest first. They never change, so a refresh fetches only the others. */
@@ -22,8 +21,6 @@ let known = { log: "", entries: [] };
 /** The same for the entries with a key. `next` is where the search goes on. */
 let selected = { address: "", entries: [], next: undefined };
 let genesis;
-
-const isPrivate = (log) => log.includes("/+");
 
 /** What the address names, if it is one of these pages. */
 function route() {
@@ -39,8 +36,6 @@ function route() {
   return log && { page: "log", link, title: `Log ${log}`, log, ...(name && { [name]: Number(index) }) };
 }
 
-const ask = (method, params) => connection.find(method, { ...params, consistency: "stale" });
-
 /** A page is seen by whoever passes the screen, so it never asks for the plain text of a private log. */
 const askEntries = (params) => ask("log.read", isPrivate(params.log) ? { ...params, disclose: false } : params);
 
@@ -53,6 +48,7 @@ function builderOf({ page, key, transaction }) {
 }
 
 every(1000, addBuiltPages(route, build, showError), { onAllPages: true });
+addLogFinders();
 
 const refusal = (title, { missing }) => section(title, note(`The node answers: ${missing}.`));
 
@@ -243,18 +239,6 @@ function goForm(address, field, action, query) {
   return withState(`${address} ${action}`, form);
 }
 
-const hexOf = (text) =>
-  Array.from(new TextEncoder().encode(text), (byte) => byte.toString(16).padStart(2, "0")).join("");
-
-/** Nothing unless the bytes are UTF-8. */
-function textOf(hex) {
-  try {
-    return decodeURIComponent(hex.replace(/../g, "%$&"));
-  } catch {
-    return undefined;
-  }
-}
-
 /** A producer's number may have more digits than JavaScript reads from JSON. */
 const numberText = (sequence) => (Number.isSafeInteger(sequence) ? "" : "about ") + sequence;
 
@@ -334,25 +318,3 @@ async function goToTransaction({ title, log, transaction: index }) {
   if (location.hash === address) location.replace(`#tx/${found.txId}`);
   return "";
 }
-
-/** By a log's name, with or without its owner or @, which an index may follow. */
-addFinder(async (text) => {
-  const [, name, index] = /^(@?[\w./+-]+?)(?:[\s:#]+([1-9][\d,]{0,18}))?$/.exec(text.toLowerCase()) ?? [];
-  if (name === undefined) return [];
-  const names = [];
-  for (let page = { next: undefined }; names.length < SEARCHED_LOGS;) {
-    page = await ask("log.list", { after: page.next });
-    names.push(...(page.logs ?? []).map(({ log }) => log));
-    if (page.next === undefined) break;
-  }
-  const from = index?.replaceAll(",", "");
-  return names
-    .filter((log) =>
-      [log, log.replace(/^(@|.*\/)/, ""), log.replace(/^.*\+/, "")].some((form) => form.toLowerCase() === name),
-    )
-    .map((log) =>
-      from === undefined
-        ? { href: `#log/${log}`, text: `Log ${log}` }
-        : { href: `#log/${log}?from=${from}`, text: `Entry ${index} of ${log}` },
-    );
-});

@@ -51,6 +51,7 @@ public final class Dashboard {
             "participation.js",
             "patch.js",
             "position.js",
+            "proposal.js",
             "receipts.js",
             "search.js",
             "session.js",

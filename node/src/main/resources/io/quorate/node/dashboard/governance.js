@@ -1,19 +1,17 @@
 // The members, their proposals, and the upgrade that they have approved.
 
 import { blockLink } from "./blocks.js";
-import { byId, code, each, html, link, mark, memberLinks, row, setText, showLines, showMember } from "./dom.js";
+import { byId, each, mark, memberLinks, row, setText, showLines, showMember } from "./dom.js";
 import { linked } from "./findings.js";
 import { clip, count, time, whole } from "./format.js";
-import { keyed, patch } from "./patch.js";
+import { patch } from "./patch.js";
+import { objectionsTo, proposalCard, proposalLink, voterLinks } from "./proposal.js";
 import { inline, quote } from "./text.js";
 import { takesEffect } from "./verdict.js";
 
 const STALE = { consistency: "stale" };
 const SHOWN_PROPOSALS = 12;
 const MAX_PAGE = 50;
-
-const proposalLink = (id) => link(`#find/${id}`, code(id));
-const names = (voters) => (voters.length === 0 ? ["nobody"] : memberLinks(voters.map(({ member }) => member)));
 
 export function showMembers({ members }) {
   const active = members.filter((member) => member.status === "active").length;
@@ -55,10 +53,6 @@ export function addProposals(connection, onError) {
   let contents = new Map(); // of the proposals that are shown, by id, since a content never changes
   // The list has only summaries, which are not enough to decide on.
   const contentOf = async (id) => contents.get(id) ?? connection.call("proposal.get", { id, ...STALE });
-  const objectionsTo = async ({ content }) => {
-    const { failure, conflicts } = (await connection.call("proposal.check", { content, ...STALE })).objections;
-    return failure === undefined ? conflicts : [failure];
-  };
   const refresh = async () => {
     const turn = ++refreshes;
     const [{ proposals, total }, open, { member }, { members }] = await Promise.all([
@@ -70,17 +64,17 @@ export function addProposals(connection, onError) {
     const waiting = open.filter(({ approvals }) => approvals.missing.some((voter) => voter.member === member));
     const read = new Map();
     const objections = new Map();
-    for (const { id, status } of [...proposals, ...waiting]) {
+    for (const proposal of [...proposals, ...waiting]) {
+      const { id } = proposal;
       if (read.has(id)) continue;
       read.set(id, await contentOf(id));
-      objections.set(id, status === "open" ? await objectionsTo(read.get(id)) : []);
+      objections.set(id, await objectionsTo(connection, proposal, read.get(id).content));
     }
     if (turn !== refreshes) return;
     contents = read;
     if (offset > 0 && offset >= total) return move(-offset);
-    const known = members.map(({ name }) => name);
     const cards = (some) =>
-      some.map((proposal) => card(proposal, read.get(proposal.id).lines, objections.get(proposal.id), known));
+      some.map((proposal) => proposalCard(proposal, read.get(proposal.id).lines, objections.get(proposal.id), members));
     showProposals(cards(proposals), offset, total);
     showWaitingProposals(cards(waiting), member);
   };
@@ -115,31 +109,6 @@ function showWaitingProposals(cards, member) {
   patch(byId("waiting-proposals").querySelector("ul"), ...cards);
 }
 
-function card({ id, status, approvals, expiryMillis, failure }, lines, objections, members) {
-  const rules =
-    approvals === undefined
-      ? [inline(failure ?? "")]
-      : [
-          `power ${whole(approvals.power)}, quorum ${whole(approvals.quorumPower)} · approved: `,
-          ...names(approvals.given),
-          " · missing: ",
-          ...names(approvals.missing),
-          ` · expires ${time(expiryMillis)}`,
-        ];
-  return keyed(
-    id,
-    html(
-      "li",
-      { class: "proposal", "data-status": status },
-      html("h3", {}, proposalLink(id)),
-      html("p", { class: "status" }, status),
-      html("ul", { class: "actions" }, ...lines.map((line) => html("li", {}, ...linked(line, members)))),
-      html("p", { class: "quiet rules" }, ...rules),
-      ...objections.map((text) => html("p", { class: "caution objection" }, inline(`Do not approve: ${text}.`))),
-    ),
-  );
-}
-
 export function showHaltHeight({ haltHeight }) {
   byId("halt").hidden = haltHeight === undefined;
   if (haltHeight === undefined) return;
@@ -163,9 +132,9 @@ export function showUpgrade({ upgrade }) {
   patch(
     byId("upgrade-ready"),
     "Ready: ",
-    ...names(ready.given),
+    ...voterLinks(ready.given),
     ` (power ${whole(ready.power)}, quorum ${whole(ready.quorumPower)}). Not ready: `,
-    ...names(ready.missing),
+    ...voterLinks(ready.missing),
     ".",
   );
   quote(byId("upgrade-lacks"), lacks === undefined ? "" : `This node is not ready: ${lacks}`);

@@ -12,6 +12,7 @@ import { addProposals, showHaltHeight, showMembers, showPending, showUpgrade } f
 import { History } from "./history.js";
 import { addMemberPage } from "./member.js";
 import { markCurrent, markOutdated, showPage } from "./pages.js";
+import { addProposalPage } from "./proposal.js";
 import { addSearch } from "./search.js";
 import { Session } from "./session.js";
 import { showPeers, showStorage, showValidators } from "./tables.js";
@@ -297,6 +298,7 @@ const chainPages = new ChainPages(connection, showError);
 every(1000, () => chainPages.refresh(), { onAllPages: true });
 every(1000, addEvidencePage(connection, showError), { onAllPages: true });
 every(2000, addMemberPage(connection, showError), { onAllPages: true });
+every(2000, addProposalPage(connection, showError), { onAllPages: true });
 every(SLOW_MILLIS, addSearch(connection, showError), { onAllPages: true });
 
 // ---- rendering

@@ -1,18 +1,30 @@
 // The field that finds a height, a name or an id, and the page for what it finds several or none of.
 
-import { byId, code, facts, html, link, memberLinks, note, section } from "./dom.js";
-import { whole } from "./format.js";
+import { PERMISSION_DENIED } from "./connection.js";
+import { byId, code, html, link, note, section } from "./dom.js";
+import { count, whole } from "./format.js";
 import { firstProposals } from "./governance.js";
 import { addBuiltPages, go } from "./pages.js";
 import { inline } from "./text.js";
 
 const STALE = { consistency: "stale" };
 
-const finders = [];
+const finders = { cheap: [], costly: [] };
 
-/** Lets the search find more. `find` gets the text, and returns the `href` and `text` of each page that matches. */
-export function addFinder(find) {
-  finders.push(find);
+/**
+ * Lets the search find more. `find` gets the text without what sticks to a copied word, and then as it was typed, if that differs.
+ * It returns the `href` and `text` of each page that matches, and a `remark` for whatever it has left out. A costly one is asked
+ * only if no other has a match.
+ */
+export function addFinder(find, { isCostly = false } = {}) {
+  finders[isCostly ? "costly" : "cheap"].push(find);
+}
+
+/** The texts without the word that a page or a command prints before a name, and then as they are. `words` is a pattern. */
+export function withoutWord(texts, words) {
+  const word = new RegExp(String.raw`^(?:${words})[\s:]+(?=\S)`, "i");
+  const rests = texts.filter((text) => word.test(text)).map((text) => text.replace(word, ""));
+  return Array.from(new Set([...rests.map(bare), ...rests, ...texts])).filter(Boolean);
 }
 
 /** Sets up the field. Returns a function that repeats the search which is shown. */
@@ -30,49 +42,69 @@ export function addSearch(connection, onError) {
   return addBuiltPages(route, async (_, isShown) => ({ sections: await search(connection, isShown) }), onError);
 }
 
-/** What was typed, without what sticks to a copied word: invisible characters, quotes, punctuation and the ellipsis of a shortened id. */
-function searched() {
+/** Without what sticks to a copied word: invisible characters, quotes, punctuation and the ellipsis of a shortened id. */
+const bare = (text) => text.replace(/\p{Cf}/gu, "").replace(/^[\s"'`“”‘’(<….]+|[\s"'`“”‘’)>….,;:]+$/g, "");
+
+function typed() {
   try {
-    return decodeURIComponent(location.hash.slice("#find/".length))
-      .replace(/\p{Cf}/gu, "")
-      .replace(/^[\s"'`“”‘’(<….]+|[\s"'`“”‘’)>….,;:]+$/g, "");
+    return decodeURIComponent(location.hash.slice("#find/".length));
   } catch {
     return "";
   }
 }
 
+/** The results of all finders. The node refuses what the token may not read, and that must not hide the rest. */
+function askAll(some, texts) {
+  const refused = (failure) => {
+    if (failure.code !== PERMISSION_DENIED) throw failure;
+    return [{ remark: "Your token lacks the scope read, so only a part of the chain was searched." }];
+  };
+  return Promise.all(texts.length === 0 ? [] : some.map((find) => find(texts).catch(refused)));
+}
+
+const isMatch = ({ href }) => href !== undefined;
+
 /** Goes to the only page that matches the address, or else lists all that do. A later match does not take the user away. */
 async function search(connection, isShown) {
   const address = location.hash;
-  const text = searched();
+  const text = bare(typed());
+  const texts = Array.from(new Set([text, typed()])).filter(Boolean);
   // A number may be grouped, or broken over lines, and may follow the word that a command prints before it.
-  const compact = text.toLowerCase().replace(/^(?:block|height|transaction|tx|proposal|id)[\s:]+|^#|\s/g, "");
+  const compact = text
+    .toLowerCase()
+    .replace(/^(?:block|height|transaction|tx|proposal|account|id|key)[\s:]+|^#|\s/g, "");
   const digits = /^(?:0x)?([0-9a-f]{8,64})$/.exec(compact)?.[1];
-  const [head, proposals, ...matches] = await Promise.all([
+  const byDigits =
+    digits === undefined ? [] : [findOnChain, findProposals].map((find) => () => find(connection, digits));
+  const [head, results] = await Promise.all([
     connection.call("chain.head"),
-    digits === undefined ? [] : findProposals(connection, digits),
-    findMembers(connection, text, digits),
-    digits === undefined ? [] : findOnChain(connection, digits),
-    ...finders.map((find) => find(text)),
+    askAll([() => findMembers(connection, texts, digits), ...byDigits, ...finders.cheap], texts),
   ]);
   // The pages write heights with commas. A shortened id may look like a height that the chain is far from.
   const number = compact.replace(/[,_]/g, "");
   const height = /^\d{1,15}$/.test(number) ? Number(number) : undefined;
-  const isHeight = height !== undefined && (digits === undefined || (height <= head.height && !number.startsWith("0")));
-  const pages = [
-    ...(isHeight ? [{ href: `#block/${height}`, text: `Block ${whole(height)}` }] : []),
-    ...matches.flat(),
-  ];
-  if (!isShown && pages.length === 1 && proposals.length === 0) {
-    if (location.hash === address) location.replace(pages[0].href);
+  const isReached = height <= head.height;
+  const isHeight = height !== undefined && (digits === undefined || (isReached && !number.startsWith("0")));
+  const hasWord = /^(?:id|key)\b/i.test(text);
+  if (hasWord || !((isHeight && isReached) || results.flat().some(isMatch)))
+    results.push(...(await askAll(finders.costly, texts)));
+  if (isHeight && !hasWord) results.unshift([{ href: `#block/${height}`, text: `Block ${whole(height)}` }]);
+
+  const all = results.flat();
+  const matches = Array.from(new Map(all.filter(isMatch).map((match) => [match.href, match])).values());
+  // A finder that has a match and has left something out may have missed a second one.
+  const isCertain = results.every((result) => result.every(isMatch) || !result.some(isMatch));
+  if (!isShown && matches.length === 1 && isCertain) {
+    if (location.hash === address) location.replace(matches[0].href);
     return [];
   }
-  if (pages.length + proposals.length === 0) return [nothing(text, digits, head)];
-  const links = pages.map(({ href, text }) => html("li", {}, link(href, inline(text))));
-  return [
-    ...(links.length === 0 ? [] : [section("Matches", html("ul", {}, ...links))]),
-    ...proposals.map(proposalSection),
-  ];
+  const links = matches.map(({ href, text }) => html("li", {}, link(href, inline(text))));
+  const part =
+    links.length === 0
+      ? nothing(text, digits, head)
+      : section(count(links.length, "match", "matches"), html("ul", {}, ...links));
+  part.append(...Array.from(new Set(all.flatMap(({ remark }) => remark ?? [])), (remark) => note(remark)));
+  return [part];
 }
 
 async function findOnChain(connection, prefix) {
@@ -88,8 +120,9 @@ async function findOnChain(connection, prefix) {
   ];
 }
 
-/** By name, by the first digits of the owner key or the consensus key, by any whole key, or by the end of a validator's peer id. */
-async function findMembers(connection, text, digits) {
+/** By name, by the first digits of its account, owner key or consensus key, by any whole key, or by the end of a validator's peer id. */
+async function findMembers(connection, texts, digits) {
+  const text = withoutWord(texts, "member|validator")[0].toLowerCase();
   const [{ members }, { validators }, { peers }, holder] = await Promise.all([
     connection.call("member.list", STALE),
     connection.call("consensus.validators"),
@@ -99,10 +132,10 @@ async function findMembers(connection, text, digits) {
   const begins = (key) => digits !== undefined && key.startsWith(digits);
   const names = new Set([
     ...members
-      .filter(({ name, owner }) => name.toLowerCase() === text.toLowerCase() || begins(owner))
+      .filter(({ name, owner, account }) => name.toLowerCase() === text || begins(owner) || begins(account))
       .map(({ name }) => name),
     ...validators.filter(({ publicKey }) => begins(publicKey)).map(({ name }) => name),
-    ...peers.filter(({ id }) => text.length >= 8 && id.endsWith(text)).map(({ validator }) => validator),
+    ...peers.filter(({ id }) => text.length >= 8 && id.toLowerCase().endsWith(text)).map(({ validator }) => validator),
     holder.member?.name,
   ]);
   return members
@@ -112,23 +145,9 @@ async function findMembers(connection, text, digits) {
 
 async function findProposals(connection, digits) {
   const all = await firstProposals(connection, () => true);
-  const matches = all.filter(({ id }) => id.startsWith(digits));
-  const inFull = async (one) => ({ ...one, ...(await connection.call("proposal.get", { id: one.id, ...STALE })) });
-  return Promise.all(matches.map(inFull));
-}
-
-function proposalSection({ id, status, lines, approvals }) {
-  const names = (voters) => html("span", {}, ...memberLinks(voters.map(({ member }) => member)));
-  return section(
-    "Proposal",
-    facts({
-      Id: code(id),
-      Status: status,
-      Actions: html("ul", {}, ...lines.map((line) => html("li", {}, inline(line)))),
-      Approved: approvals && names(approvals.given),
-      Missing: approvals && names(approvals.missing),
-    }),
-  );
+  return all
+    .filter(({ id }) => id.startsWith(digits))
+    .map(({ id }) => ({ href: `#proposal/${id}`, text: `Proposal ${id}` }));
 }
 
 function nothing(text, digits, { oldestHeight, height }) {
@@ -136,7 +155,7 @@ function nothing(text, digits, { oldestHeight, height }) {
     return section(
       "Not found",
       html("p", {}, "Nothing here is named ", code(inline(text)), "."),
-      note("Enter a height, a name, or at least the first 8 hexadecimal digits of an id."),
+      note("Enter a height, a name, an id or a key. Of a hash, the first 8 hexadecimal digits are enough."),
     );
   }
   const range = `from height ${whole(oldestHeight)} to ${whole(height)}`;

@@ -64,7 +64,7 @@ public final class LogNodePlugin implements NodePlugin {
 
     @Override
     public Optional<DashboardPart> dashboard() {
-        return Optional.of(DashboardPart.of("log", "main.js", "style.css"));
+        return Optional.of(DashboardPart.of("log", "find.js", "main.js", "reading.js", "style.css"));
     }
 
     @Override

@@ -1,7 +1,7 @@
 // Describes one decision: its rule, its tally and its votes.
 
 import { blockLink, transactionLink } from "../blocks.js";
-import { html, link, memberLink, note, section, table, tableRow, wrapping } from "../dom.js";
+import { code, html, link, memberLink, note, section, table, tableRow, wrapping } from "../dom.js";
 import { count, instant, whole, words } from "../format.js";
 import { keyed } from "../patch.js";
 import { inline, valueBox } from "../text.js";
@@ -21,8 +21,13 @@ const isShort = (text) => text.length <= SHORT_LENGTH && !text.includes("\n");
 const shown = (value) => (isShort(value) ? inline(value) : valueBox(value, "the value"));
 const line = (...parts) => html("p", { class: "quiet rules" }, ...parts);
 
+const instanceLink = (id) => (id.includes("/") ? memberLink(id.split("/")[0], id) : inline(id));
+/** The search leads from a key to its member. */
+const keyLink = (key) => link(`#find/${key}`, html("code", { title: key }, key.slice(0, 8)));
+const separated = (lists) => lists.flatMap((parts, index) => [index === 0 ? "" : ", ", ...parts]);
+
 export function card(decision) {
-  const { topic, status, result, rules, openerMember, openedHeight, closedHeight } = decision;
+  const { topic, status, result, rules, opener, openerMember, openedHeight, openedTxId, closedHeight } = decision;
   const named = result !== undefined && isShort(result);
   const item = html(
     "li",
@@ -32,17 +37,39 @@ export function card(decision) {
     result === undefined || named ? "" : html("div", { class: "rules" }, "The result is:", shown(result)),
     ...tally(decision),
     line(`${turnout(decision)}. ${FAILURES[status] ?? ""}`),
+    line("Electorate: ", ...electorate(decision)),
     line(`Quorum by ${rule(rules)}`),
     deadlines(rules),
     line(
       "Opened by ",
       memberLink(openerMember),
+      " with the key ",
+      keyLink(opener),
       " in block ",
       blockLink(openedHeight),
+      " by transaction ",
+      transactionLink(openedTxId),
       ...(closedHeight === undefined ? [] : [", closed in block ", blockLink(closedHeight)]),
     ),
   );
   return keyed(topic, item);
+}
+
+/** In the words of `quorate decision show`. An answer has only one page of the electors. */
+function electorate({ topic, rules: { electorate, totalInstances, groups }, electors = [] }) {
+  if (electorate === "open") return [`the first ${whole(totalInstances)} instances`];
+  const size = `${whole(totalInstances)} listed${groups === undefined ? "" : ` in ${whole(groups)} groups`}`;
+  if (electors.length === 0) return [link(addressOf(topic), size)];
+  const names = (some) =>
+    separated(
+      some.map(({ instanceId, weight }) => [instanceLink(instanceId), weight === 1 ? "" : ` (${whole(weight)})`]),
+    );
+  const byGroup = Object.values(Object.groupBy(electors, ({ group }) => group ?? 0));
+  return [
+    `${size}: `,
+    ...(groups === undefined ? names(electors) : separated(byGroup.map((some) => ["(", ...names(some), ")"]))),
+    electors.length < totalInstances ? `, and ${whole(totalInstances - electors.length)} on other pages` : "",
+  ];
 }
 
 /** In the words of `quorate decision show`. What `required` counts depends on the kind of quorum. */
@@ -113,23 +140,38 @@ function tally({ topic, tally, tallyCount, result, rules }) {
   ];
 }
 
-export function votesSection({ topic, votes, voteCount }, from) {
-  const rows = votes.map(({ instanceId, value, weight, height, txId }) => {
-    const instance = instanceId.includes("/") ? memberLink(instanceId.split("/")[0], instanceId) : inline(instanceId);
-    const cells = [wrapping(instance), wrapping(shown(value)), whole(weight), blockLink(height), transactionLink(txId)];
-    return tableRow(cells);
+/** A table of votes or commitments. `cellsOf` gives those between the instance and where it was recorded. */
+function ballotSection(title, ballots, headings, cellsOf) {
+  const rows = ballots.map((ballot) => {
+    const { instanceId, key, height, txId } = ballot;
+    const instance = wrapping(instanceLink(instanceId), html("div", { class: "quiet" }, "key ", keyLink(key)));
+    return tableRow([instance, ...cellsOf(ballot), blockLink(height), transactionLink(txId)]);
   });
-  const end = from + votes.length;
+  return section(
+    title,
+    rows.length === 0 ? note("There are no further ones.") : table(["Instance", ...headings, "Block", "Tx"], rows),
+  );
+}
+
+/** The votes and the commitments from the position `from` on, and the pager, which also turns the page of the electors. */
+export function ballotSections(decision, from) {
+  const { topic, rules, pruned, votes = [], voteCount, commits = [], commitCount = 0, nextOffset } = decision;
+  const longest = Math.max(voteCount, commitCount, rules.electorate === "open" ? 0 : rules.totalInstances);
   const page = (first, text) => link(`${addressOf(topic)}&from=${first}`, text);
-  const part = section(
-    count(voteCount, "vote", "votes"),
-    rows.length === 0
-      ? note("There are no further votes.")
-      : table(["Instance", "Value", "Weight", "Block", "Tx"], rows),
-  );
-  part.firstChild.append(
-    from === 0 ? "" : page(Math.max(0, Math.min(from, voteCount) - VOTES), "Earlier"),
-    end < voteCount ? page(end, "Later") : "",
-  );
-  return part;
+  const earlier = from === 0 ? "" : page(Math.max(0, Math.min(from, longest) - VOTES), "Earlier");
+  const later = nextOffset === undefined ? "" : page(nextOffset, "Later");
+  return [
+    earlier || later ? html("p", { class: "pager" }, earlier, later) : "",
+    pruned || voteCount === 0
+      ? ""
+      : ballotSection(count(voteCount, "vote", "votes"), votes, ["Value", "Weight"], ({ value, weight }) => [
+          wrapping(shown(value)),
+          whole(weight),
+        ]),
+    pruned || commitCount === 0
+      ? ""
+      : ballotSection(count(commitCount, "commitment", "commitments"), commits, ["State"], ({ revealed }) => [
+          revealed ? "revealed" : "sealed",
+        ]),
+  ];
 }

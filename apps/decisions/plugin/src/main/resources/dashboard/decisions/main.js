@@ -6,7 +6,7 @@ import { changes, connection, every, setChainName, showError } from "../main.js"
 import { addBuiltPages, offer } from "../pages.js";
 import { addFinder, withoutWord } from "../search.js";
 import { inline } from "../text.js";
-import { addressOf, card, VOTES, votesSection } from "./card.js";
+import { addressOf, ballotSections, card, VOTES } from "./card.js";
 
 const DECISIONS = 12;
 const MAX_PAGE = 100;
@@ -127,7 +127,5 @@ async function single({ topic, from }) {
       : html("ul", { class: "cards single" }, card(decision)),
   );
   part.firstChild.append(link("#decisions", "All decisions"));
-  return decision === undefined || decision.pruned || decision.voteCount === 0
-    ? [part]
-    : [part, votesSection(decision, from)];
+  return decision === undefined ? [part] : [part, ...ballotSections(decision, from)];
 }

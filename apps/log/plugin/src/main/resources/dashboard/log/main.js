@@ -2,7 +2,7 @@
 
 import { blockLink } from "../blocks.js";
 import { code, html, link, memberLink, memberLinks, note, section, table, tableRow, wrapping } from "../dom.js";
-import { bytes, clip, count, duration, instant, whole } from "../format.js";
+import { bytes, clip, count, duration, instant, time, whole } from "../format.js";
 import { connection, every, showError } from "../main.js";
 import { addBuiltPages } from "../pages.js";
 import { keyed, withState } from "../patch.js";
@@ -82,9 +82,28 @@ function retention(log, millis) {
   return `at least ${duration(millis)}`;
 }
 
+/** As `quorate log show` has them. */
+function terms({ log, members, readers, generation, retentionMillis, expire, keptUntilMillis, revision }) {
+  const afterwards = expire ? ", after which the chain deletes an entry" : ", after which any writer may trim an entry";
+  const warning = "Earlier entries have a longer retention time, so no new entry can be deleted before";
+  return [
+    note(
+      "Writers: ",
+      ...(members.length === 0 ? ["nobody"] : memberLinks(members)),
+      ...(readers ? [" · Readers: ", ...memberLinks(readers), ` (generation ${whole(generation ?? 0)})`] : []),
+      ` · Retention: ${retention(log, retentionMillis)}${retentionMillis === undefined ? "" : afterwards}`,
+      revision === undefined ? "" : ` · Revision ${whole(revision)}`,
+    ),
+    keptUntilMillis === undefined ? "" : html("p", { class: "caution" }, `${warning} ${time(keptUntilMillis)}.`),
+  ];
+}
+
 /** With `from`, the entries from that index on, oldest first. Otherwise those up to `last` or the end, newest first. */
 async function entryList({ title, log, from, last }) {
-  const bounds = await askEntries({ log, from: Number.MAX_SAFE_INTEGER });
+  const [bounds, described] = await Promise.all([
+    askEntries({ log, from: Number.MAX_SAFE_INTEGER }),
+    ask("log.get", { log }),
+  ]);
   if (bounds.missing) return refusal(title, bounds);
   const { oldest, newest } = bounds;
   const ascends = from !== undefined;
@@ -103,6 +122,7 @@ async function entryList({ title, log, from, last }) {
   return section(
     title,
     html("p", { id: "log-note" }, size(bounds) + outside(bounds, from ?? last)),
+    ...(described.missing ? [] : terms(described.log)),
     isPrivate(log)
       ? note(
           "This log is private, so its entries are encrypted. A reader gets them with ",
@@ -315,6 +335,16 @@ async function goToTransaction({ title, log, transaction: index }) {
   const address = location.hash;
   const found = await ask("log.locate", { log, index });
   if (found.missing) return refusal(title, found);
-  if (location.hash === address) location.replace(`#tx/${found.txId}`);
+  const { calls } = await connection.find("tx.inspect", { id: found.txId });
+  const placed = calls?.[found.operation]?.result?.placed;
+  const field = placed === undefined ? "" : `&field=batch.entries.${positionIn(placed, index) + 1}`;
+  if (location.hash === address) location.replace(`#tx/${found.txId}?call=${found.operation + 1}${field}`);
   return "";
+}
+
+/** Where a new entry is in its batch, from 0. The entries that were in the log already got no new index. */
+function positionIn({ first, repeated = [] }, index) {
+  let position = index - Number(first);
+  for (const earlier of repeated) if ((earlier.position ?? 0) <= position) position++;
+  return position;
 }

@@ -9,6 +9,7 @@ import {
   memberLinks,
   note,
   section,
+  singleOut,
   table,
   tableRow,
   tone,
@@ -34,8 +35,11 @@ function route() {
     const height = Number(block[1]);
     return { page: "block", link: LINK, title: `Block ${whole(height)}`, height, from: Number(block[2] ?? 0) };
   }
-  const id = /^#tx\/([0-9a-fA-F]{64})$/.exec(location.hash)?.[1];
-  return id === undefined ? undefined : { page: "transaction", link: LINK, title: `Transaction ${id.slice(0, 8)}`, id };
+  // An address may single out one call, and a field within it, such as batch.entries.7.
+  const [, id, call, field] =
+    /^#tx\/([0-9a-fA-F]{64})(?:\?call=(\d{1,9})(?:&field=([\w.]+))?)?$/.exec(location.hash) ?? [];
+  const marked = call && { index: Number(call) - 1, path: field?.split(".") ?? [] };
+  return id && { page: "transaction", link: LINK, title: `Transaction ${id.slice(0, 8)}`, id, marked };
 }
 
 export const blockLink = (height, text = whole(height)) => link(`#block/${height}`, text);
@@ -91,16 +95,16 @@ export class ChainPages {
     };
   }
 
-  async #transaction({ title, id }) {
+  async #transaction({ title, id, marked }) {
     const found = await this.#connection.find("tx.inspect", { id, text: true });
     if (!found.missing) {
-      return { sections: transactionSections(title, found, this.#connection), complete: !found.withheld };
+      return { sections: transactionSections(title, found, marked, this.#connection), complete: !found.withheld };
     }
     const [report, head] = await Promise.all([
       this.#connection.call("tx.get", { id, consistency: "stale" }),
       this.#connection.call("chain.head"),
     ]);
-    if (report.height !== undefined) return this.#transaction({ title, id }); // it has just become final
+    if (report.height !== undefined) return this.#transaction({ title, id, marked }); // it has just become final
     return { sections: [section(title, facts({ Id: code(id), Status: html("div", {}, ...status(report, head)) }))] };
   }
 }
@@ -289,7 +293,7 @@ function outcome({ failure, caveat, slashed }) {
   ];
 }
 
-function transactionSections(title, transaction, connection) {
+function transactionSections(title, transaction, marked, connection) {
   const { id, height, timeMillis, member, sender, failure, calls, withheld } = transaction;
   const summary = section(
     title,
@@ -320,18 +324,29 @@ function transactionSections(title, transaction, connection) {
   if (withheld)
     return [summary, section("Calls", note("They are withheld, because they may disclose a secret early."))];
   const all = calls.map((call, index) => ({ ...call, title: `Call ${index + 1}: ${call.name}` }));
-  const unfolded = (call) => section(call.title, callFacts(call));
+  const chosen = all[marked?.index];
+  const unfolded = (call) =>
+    call === chosen ? markedCall(call, marked.path, all) : section(call.title, callFacts(call));
   if (all.length <= UNFOLDED_CALLS) return [summary, ...all.map(unfolded)];
   // Among many calls, those that the reader is likely to look for come first.
-  const notable = all.filter(({ meaning }, index) => meaning?.outcome !== undefined || index === failure?.operation);
-  const others = all.filter((call) => !notable.includes(call));
+  const notable = all.filter(
+    (call, index) => call !== chosen && (call.meaning?.outcome !== undefined || index === failure?.operation),
+  );
+  const others = all.filter((call) => call !== chosen && !notable.includes(call));
   return [
     summary,
+    chosen === undefined ? "" : unfolded(chosen),
     ...(notable.length <= UNFOLDED_CALLS
       ? notable.map(unfolded)
       : [foldedCalls(notable, "that the module refused or found repeated")]),
     others.length === 0 ? "" : foldedCalls(others, failure === undefined ? "that succeeded" : "that took no effect"),
   ];
+}
+
+/** Marks the field that the address names. Without one, it marks the call, unless that is the only one. */
+function markedCall(call, path, all) {
+  const part = section(call.title, callFacts(call, path));
+  return all.length === 1 || part.querySelector("[aria-current]") ? part : singleOut(part);
 }
 
 function foldedCalls(calls, which) {
@@ -344,12 +359,12 @@ function foldedCalls(calls, which) {
   return section(`${count(calls.length, "call", "calls")} ${which}`, ...folded);
 }
 
-function callFacts({ call, result, meaning }) {
+function callFacts({ call, result, meaning }, path = []) {
   const { explanation, page } = meaning ?? {};
   return facts({
     Outcome: explanation && html("span", {}, verdict(meaning), `. ${explanation}`),
     See: page && link(`#${page.address}`, inline(page.title)),
-    Call: call === undefined ? "It is too long to show." : fieldsOf(call),
+    Call: call === undefined ? "It is too long to show." : fieldsOf(call, undefined, path),
     Result: result === undefined ? undefined : fieldsOf(result),
   });
 }

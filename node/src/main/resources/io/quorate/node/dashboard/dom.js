@@ -106,6 +106,9 @@ export function showLines(section, lines) {
   patch(section.querySelector("ul"), ...lines.map((line) => html("li", {}, ...[line].flat())));
 }
 
+/** Marks the part of a page that its address names. The page opens there. */
+export const singleOut = (element) => fill(element, { "aria-current": "true", tabindex: "-1" }, []);
+
 export const code = (text) => html("code", {}, text);
 export const note = (...parts) => html("p", { class: "quiet" }, ...parts);
 

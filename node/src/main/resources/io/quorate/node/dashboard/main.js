@@ -256,6 +256,7 @@ async function refreshStatus() {
   set = validators;
   showHealth(health);
   showHaltHeight(health);
+  setText(byId("version"), `This node runs Quorate ${health.version} (${health.commit}).`);
   showValidators(set, { self, health, peers: network.peers });
   showPending(set, history.now());
   showPeers(network);

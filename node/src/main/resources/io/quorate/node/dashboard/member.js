@@ -49,7 +49,7 @@ export function addMemberPage(connection, onError) {
 }
 
 function summary({ member, standing, addresses }, validator, set, health, reach) {
-  const { name, status, stake, storage } = member;
+  const { name, status, account, nextSequence, stake, storage } = member;
   const { validators, totalPower } = set;
   const now = health.finalizedTimeMillis + health.sinceFinalizedMillis;
   const changes = set.pending
@@ -76,7 +76,10 @@ function summary({ member, standing, addresses }, validator, set, health, reach)
       Budget:
         storage === undefined || status === "expelled"
           ? undefined
-          : `${bytes(Math.max(0, storage.balance))} of ${bytes(storage.budget)} left to write`,
+          : `${bytes(Math.max(0, storage.balance))} of ${bytes(storage.budget)} left to write, and ` +
+            `${bytes(Math.max(0, storage.governanceBalance))} of ${bytes(storage.governanceBudget)} for governance`,
+      Account: code(account),
+      "Next request": `number ${whole(nextSequence)} of its owner`,
       Nodes: addresses.length === 0 ? undefined : code(html("span", {}, ...lines(addresses.join("\n")))),
     }),
   );

@@ -1,6 +1,6 @@
 // Shows users' text as it is. Only a character that is invisible or could deceive is replaced, by a mark with its code.
 
-import { copyButton, html } from "./dom.js";
+import { copyButton, html, singleOut } from "./dom.js";
 import { clip } from "./format.js";
 import { patch, withState } from "./patch.js";
 import { unseen } from "./unseen.js";
@@ -44,8 +44,11 @@ export function valueBox(text, what) {
   return withState(text, html("div", { class: "value-box" }, box, html("p", {}, more, copy)));
 }
 
-/** The fields of a message. Each text stands by itself, so its quotes and line breaks need no escapes. */
-export function fieldsOf(value, name = "the value") {
+/**
+ * The fields of a message. Each text stands by itself, so its quotes and line breaks need no escapes. The field at
+ * the end of the `path` of names is singled out.
+ */
+export function fieldsOf(value, name = "the value", path = []) {
   if (typeof value === "string") {
     return value !== "" && value.length <= 80 && !value.includes("\n") ? inline(value) : valueBox(value, name);
   }
@@ -55,6 +58,10 @@ export function fieldsOf(value, name = "the value") {
   return html(
     "dl",
     { class: "fields" },
-    ...fields.flatMap(([field, item]) => [html("dt", {}, inline(field)), html("dd", {}, fieldsOf(item, field))]),
+    ...fields.flatMap(([field, item]) => {
+      const rest = field === path[0] ? path.slice(1) : undefined;
+      const content = html("dd", {}, fieldsOf(item, field, rest));
+      return [html("dt", {}, inline(field)), rest?.length === 0 ? singleOut(content) : content];
+    }),
   );
 }

@@ -61,7 +61,10 @@ public final class GovernanceAnswers {
 
     public record ProposalCheck(
             @Doc("the reasons not to approve it") Objections objections,
-            @Doc(AsOf.DOC) AsOf asOf) {}
+            @Doc(AsOf.DOC) AsOf asOf,
+
+            @Doc("what it would change in the settings of modules, one line for each difference; absent if nothing")
+            Optional<List<String>> changes) {}
 
     public record Objections(
             @Doc("which action would fail if the proposal had a quorum now, and why")

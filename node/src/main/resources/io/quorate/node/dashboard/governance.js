@@ -5,7 +5,7 @@ import { byId, each, mark, memberLinks, row, setText, showLines, showMember } fr
 import { linked } from "./findings.js";
 import { clip, count, time, whole } from "./format.js";
 import { patch } from "./patch.js";
-import { objectionsTo, proposalCard, proposalLink, voterLinks } from "./proposal.js";
+import { proposalCard, proposalLink, review, voterLinks } from "./proposal.js";
 import { inline, quote } from "./text.js";
 import { takesEffect } from "./verdict.js";
 
@@ -63,18 +63,18 @@ export function addProposals(connection, onError) {
     ]);
     const waiting = open.filter(({ approvals }) => approvals.missing.some((voter) => voter.member === member));
     const read = new Map();
-    const objections = new Map();
+    const reviews = new Map();
     for (const proposal of [...proposals, ...waiting]) {
       const { id } = proposal;
       if (read.has(id)) continue;
       read.set(id, await contentOf(id));
-      objections.set(id, await objectionsTo(connection, proposal, read.get(id).content));
+      reviews.set(id, await review(connection, proposal, read.get(id).content));
     }
     if (turn !== refreshes) return;
     contents = read;
     if (offset > 0 && offset >= total) return move(-offset);
     const cards = (some) =>
-      some.map((proposal) => proposalCard(proposal, read.get(proposal.id).lines, objections.get(proposal.id), members));
+      some.map((proposal) => proposalCard(proposal, read.get(proposal.id).lines, reviews.get(proposal.id), members));
     showProposals(cards(proposals), offset, total);
     showWaitingProposals(cards(waiting), member);
   };

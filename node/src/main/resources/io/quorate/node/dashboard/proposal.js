@@ -14,11 +14,12 @@ export const proposalLink = (id) => link(`#proposal/${id}`, code(id));
 const orNobody = (names) => (names.length === 0 ? ["nobody"] : memberLinks(names));
 export const voterLinks = (voters) => orNobody(voters.map(({ member }) => member));
 
-/** Why nobody should approve a proposal with this content. */
-export async function objectionsTo(connection, { status }, content) {
-  if (status !== "open") return [];
-  const { failure, conflicts } = (await connection.call("proposal.check", { content, ...STALE })).objections;
-  return failure === undefined ? conflicts : [failure, ...conflicts];
+/** What an open proposal with this content would change in the settings of modules, and why nobody should approve it. */
+export async function review(connection, { status }, content) {
+  if (status !== "open") return { changes: [], objections: [] };
+  const { objections, changes = [] } = await connection.call("proposal.check", { content, ...STALE });
+  const { failure, conflicts } = objections;
+  return { changes, objections: failure === undefined ? conflicts : [failure] };
 }
 
 /** In the words of `quorate proposal show`. Only an open proposal has a tally. */
@@ -40,7 +41,7 @@ function standing({ approvers, approvals, expiryMillis }) {
 }
 
 /** `lines` say what it does, and may mention the names of `members`. */
-export function proposalCard(proposal, lines, objections, members) {
+export function proposalCard(proposal, lines, { changes, objections }, members) {
   const { id, status, failure } = proposal;
   const names = members.map(({ name }) => name);
   return keyed(
@@ -51,7 +52,8 @@ export function proposalCard(proposal, lines, objections, members) {
       html("h3", {}, proposalLink(id)),
       html("p", { class: "status" }, status),
       html("ul", { class: "actions" }, ...lines.map((line) => html("li", {}, ...linked(line, names)))),
-      failure === undefined ? "" : html("p", { class: "caution objection" }, "It has failed: ", inline(failure)),
+      ...changes.map((text) => html("p", { class: "objection" }, html("b", {}, "Change: "), inline(text))),
+      failure === undefined ? "" : html("p", { class: "caution objection" }, "Reason: ", inline(failure)),
       html("p", { class: "quiet rules" }, ...standing(proposal)),
       ...objections.map((text) => html("p", { class: "caution objection" }, inline(`Do not approve: ${text}.`))),
     ),
@@ -68,11 +70,11 @@ export function addProposalPage(connection, onError) {
   const build = async ({ title, id }) => {
     const { missing, proposal, content, lines } = await connection.find("proposal.get", { id, ...STALE });
     if (missing) return { sections: [section(title, note(`The node answers: ${missing}.`))] };
-    const [objections, { members }] = await Promise.all([
-      objectionsTo(connection, proposal, content),
+    const [reviewed, { members }] = await Promise.all([
+      review(connection, proposal, content),
       connection.call("member.list", STALE),
     ]);
-    const card = proposalCard(proposal, lines, objections, members);
+    const card = proposalCard(proposal, lines, reviewed, members);
     return { sections: [section(title, html("ul", { class: "cards single" }, card))] };
   };
   return addBuiltPages(route, build, onError);

@@ -105,10 +105,7 @@ record GovernanceMethods(NodeService node, StateReads reads) {
             return decoded;
         });
         return reads.read(
-                options,
-                call.caller(),
-                (state, asOf) -> new ProposalCheck(
-                        ProposalObjections.of(node.chain(), state, asOf.timeMillis(), proposal), asOf));
+                options, call.caller(), (state, asOf) -> ProposalObjections.check(node.chain(), state, asOf, proposal));
     }
 
     private ProposalReader reader(ReadableState state, AsOf asOf) throws RpcException {

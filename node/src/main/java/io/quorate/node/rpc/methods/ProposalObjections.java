@@ -2,7 +2,9 @@ package io.quorate.node.rpc.methods;
 
 import io.quorate.api.governance.ParameterText;
 import io.quorate.api.governance.SettingsBase;
+import io.quorate.api.rpc.AsOf;
 import io.quorate.api.rpc.GovernanceAnswers.Objections;
+import io.quorate.api.rpc.GovernanceAnswers.ProposalCheck;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.governance.Configuration;
@@ -37,6 +39,22 @@ record ProposalObjections(ProposalTrial trial, SettingsBase base, ModuleSchemas 
 
     /** There are none to a closed proposal, whose approval the chain refuses, nor at a node that lacks a module. */
     static Objections of(Chain chain, ReadableState state, BlockTime time, Proposal proposal) {
+        return review(chain, state, time, proposal)
+                .map(ProposalObjections::find)
+                .orElse(NONE);
+    }
+
+    /** The same, with what the proposal would change in the settings that will be in force. */
+    static ProposalCheck check(Chain chain, ReadableState state, AsOf asOf, Proposal proposal) {
+        Optional<ProposalObjections> review = review(chain, state, asOf.timeMillis(), proposal);
+        return new ProposalCheck(
+                review.map(ProposalObjections::find).orElse(NONE),
+                asOf,
+                review.map(open -> open.base.changes(proposal, open.schemas)).filter(lines -> !lines.isEmpty()));
+    }
+
+    private static Optional<ProposalObjections> review(
+            Chain chain, ReadableState state, BlockTime time, Proposal proposal) {
         boolean isClosed = proposal.getExpiry() < time.millis()
                 || new Proposals(state)
                         .find(Proposals.id(proposal))
@@ -44,12 +62,12 @@ record ProposalObjections(ProposalTrial trial, SettingsBase base, ModuleSchemas 
                         .isPresent();
         Optional<ProposalTrial> trial = isClosed ? Optional.empty() : chain.proposalTrial(state, time);
         if (trial.isEmpty()) {
-            return NONE;
+            return Optional.empty();
         }
         Configuration configuration = chain.configuration(state);
         ModuleSchemas schemas = chain.schemas().forModules(configuration.modules());
         SettingsBase base = new SettingsBase(GovernanceMethods.nextModules(configuration, schemas));
-        return new ProposalObjections(trial.get(), base, schemas, proposal).find();
+        return Optional.of(new ProposalObjections(trial.get(), base, schemas, proposal));
     }
 
     private Objections find() {

@@ -10,6 +10,7 @@ const MARKED = { selector: '[aria-current="true"]' };
 
 const places = new Map();
 let visit = begin();
+let address = location.href;
 
 /** Where to scroll once the page is long enough, unless the user scrolls first. */
 let wantedTop;
@@ -25,6 +26,11 @@ function begin() {
   if (history.state === null) history.replaceState(Math.random(), "");
   return history.state;
 }
+
+// A link to the address that is shown erases that id, and the address does not change.
+addEventListener("popstate", () => {
+  if (history.state === null && location.href === address) history.replaceState(visit, "");
+});
 
 /** The target of a pager differs from page to page, but its words do not. */
 const labelOf = (control) =>
@@ -54,6 +60,7 @@ export function keepingPositions(show) {
   const control = describe(lastControl) ?? (wantedControl === MARKED ? undefined : wantedControl);
   places.set(visit, { top: wantedTop ?? scrollY, control });
   visit = begin();
+  address = location.href;
   const page = show();
   page.focus({ preventScroll: true });
   const isPaging = control?.selector === PAGERS && control.page === page;

@@ -1,7 +1,7 @@
 // Describes one decision: its rule, its tally and its votes.
 
 import { blockLink, transactionLink } from "../blocks.js";
-import { code, html, link, memberLink, note, section, table, tableRow, wrapping } from "../dom.js";
+import { html, link, memberLink, note, section, table, tableRow, wrapping } from "../dom.js";
 import { count, instant, whole, words } from "../format.js";
 import { keyed } from "../patch.js";
 import { inline, valueBox } from "../text.js";

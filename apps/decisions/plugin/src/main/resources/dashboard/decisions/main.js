@@ -1,5 +1,6 @@
 // The page of decisions: twelve at a time, or the one with a topic.
 
+import { INVALID_PARAMS } from "../connection.js";
 import { byId, code, html, link, note, section } from "../dom.js";
 import { whole } from "../format.js";
 import { changes, connection, every, setChainName, showError } from "../main.js";
@@ -12,7 +13,6 @@ const DECISIONS = 12;
 const MAX_PAGE = 100;
 const SEARCHED = 1_000;
 const SLOW_MILLIS = 5_000;
-const INVALID_PARAMS = -32602;
 const STALE = { consistency: "stale" };
 
 let isInUse = false;

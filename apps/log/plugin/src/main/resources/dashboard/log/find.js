@@ -1,13 +1,12 @@
 // Lets the search find logs, and their entries by index, id or key.
 
-import { PERMISSION_DENIED } from "../connection.js";
+import { INVALID_PARAMS, PERMISSION_DENIED } from "../connection.js";
 import { whole } from "../format.js";
 import { connection } from "../main.js";
 import { addFinder, withoutWord } from "../search.js";
 import { ask, hexOf, isPrivate, MAX_KEY_BYTES, textOf } from "./reading.js";
 
 const SEARCHED_LOGS = 10_000;
-const MAX_ID_BYTES = 256;
 /** The node finds an id only for one log and member, and a key only for one log, so a search takes many calls. */
 const MAX_LOOKUPS = 400;
 const LOOKUPS_AT_ONCE = 8;
@@ -36,18 +35,20 @@ const entryMatch = (log, index) => ({ href: `#log/${log}?from=${index}`, text: `
 
 /** By a log's name, which an index may follow, or as "Entry 7 of LOG". */
 async function findLogs(texts) {
-  const text = withoutWord(texts, "log")[0].replace(/^entry\s+(\S+)\s+of\s+(?:log\s+)?"?([^\s"]+)"?$/i, "$2 $1");
-  const [, name, index] = /^(@?[\w./+-]+?)[.,]?(?:[\s:#]+([1-9][\d,]{0,18}))?$/.exec(text) ?? [];
-  if (name === undefined) return [];
+  const wanted = withoutWord(texts, "log")
+    .map((text) => text.replace(/^entry\s+(\S+)\s+of\s+(?:log\s+)?"?([^\s"]+)"?$/i, "$2 $1"))
+    .map((text) => /^(@?[\w./+-]+?)(?:[\s:#]+([1-9][\d,]{0,18}))?$/.exec(text))
+    .filter(Boolean);
+  if (wanted.length === 0) return [];
   const { logs, isAll } = await listLogs();
-  return [
-    ...named(logs, name).map(({ log }) =>
+  const matches = wanted.flatMap(([, name, index]) =>
+    named(logs, name).map(({ log }) =>
       index === undefined
         ? { href: `#log/${log}`, text: `Log ${log}` }
         : entryMatch(log, Number(index.replaceAll(",", ""))),
     ),
-    ...(isAll ? [] : [{ remark: `Only the first ${whole(logs.length)} logs were searched.` }]),
-  ];
+  );
+  return isAll ? matches : [...matches, { remark: `Only the first ${whole(logs.length)} logs were searched.` }];
 }
 
 /** A former writer's entries stay. A token for logs cannot list the members, so for it only the present writers count. */
@@ -60,8 +61,12 @@ async function memberNames() {
   }
 }
 
+/** Nothing if there is no such entry, also if no entry can have such an id. */
 async function withId(log, member, id) {
-  const { index } = await ask("log.find", { log, member, id });
+  const { index } = await ask("log.find", { log, member, id }).catch((failure) => {
+    if (failure.code !== INVALID_PARAMS) throw failure;
+    return {};
+  });
   return index && entryMatch(log, index);
 }
 
@@ -75,7 +80,7 @@ async function withKey(log, key) {
 function lookups({ log, members: writers, revision }, members, text) {
   const hex = hexOf(text);
   const wasShared = log.startsWith("@") || revision !== undefined;
-  const authors = hex.length > 2 * MAX_ID_BYTES ? [] : new Set([...writers, ...(wasShared ? members : [])]);
+  const authors = new Set([...writers, ...(wasShared ? members : [])]);
   // The pages show a key in hexadecimal if it is not text.
   const keys = /^([0-9a-f]{2})+$/.test(text) && textOf(text) === undefined ? [hex, text] : [hex];
   return [

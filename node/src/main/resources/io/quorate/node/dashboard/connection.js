@@ -4,6 +4,7 @@ const CALL_TIMEOUT_MILLIS = 10_000;
 const MAX_BACKOFF_MILLIS = 5_000;
 const NOT_FOUND = -32003;
 
+export const INVALID_PARAMS = -32602;
 export const PERMISSION_DENIED = -32007;
 /** The code of a call that had no connection, or has lost it. */
 export const DISCONNECTED = 0;

@@ -256,7 +256,6 @@ async function refreshStatus() {
   set = validators;
   showHealth(health);
   showHaltHeight(health);
-  setText(byId("version"), `This node runs Quorate ${health.version} (${health.commit}).`);
   showValidators(set, { self, health, peers: network.peers });
   showPending(set, history.now());
   showPeers(network);
@@ -386,6 +385,7 @@ function showRound() {
 }
 
 function showHealth(health) {
+  setText(byId("version"), `This node runs Quorate ${health.version}+${health.commit}.`);
   final = { height: health.finalizedHeight, millis: health.finalizedTimeMillis };
   showVerdict({ ...summarizeHealth(health), margin: summarizeMargin(health), findings: health.findings });
 }

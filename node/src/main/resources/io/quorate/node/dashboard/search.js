@@ -87,7 +87,7 @@ async function search(connection, isShown) {
   const isHeight = height !== undefined && (digits === undefined || (isReached && !number.startsWith("0")));
   const hasWord = /^(?:id|key)\b/i.test(text);
   if (hasWord || !((isHeight && isReached) || results.flat().some(isMatch)))
-    results.push(...(await askAll(finders.costly, texts)));
+    results.push(...(await askAll([() => findKeyHolders(connection, digits), ...finders.costly], texts)));
   if (isHeight && !hasWord) results.unshift([{ href: `#block/${height}`, text: `Block ${whole(height)}` }]);
 
   const all = results.flat();
@@ -138,9 +138,24 @@ async function findMembers(connection, texts, digits) {
     ...peers.filter(({ id }) => text.length >= 8 && id.toLowerCase().endsWith(text)).map(({ validator }) => validator),
     holder.member?.name,
   ]);
-  return members
-    .filter(({ name }) => names.has(name))
-    .map(({ name }) => ({ href: `#member/${name}`, text: `Member ${name}` }));
+  return members.filter(({ name }) => names.has(name)).map(({ name }) => memberMatch(name));
+}
+
+const memberMatch = (name) => ({ href: `#member/${name}`, text: `Member ${name}` });
+
+/** By the first digits of any other key. The node looks up only a whole key, so this reads each member's list. */
+async function findKeyHolders(connection, digits) {
+  if (digits === undefined) return [];
+  const found = [];
+  for (const { name } of (await connection.call("member.list", STALE)).members) {
+    const { keys, keyCount } = await connection.call("member.get", { name, ...STALE });
+    if (keys.some(({ key }) => key.startsWith(digits))) found.push(memberMatch(name));
+    else if (keyCount > keys.length && digits.length < 64)
+      found.push({
+        remark: `Only the first ${whole(keys.length)} keys of ${name} were searched. Enter the whole key.`,
+      });
+  }
+  return found;
 }
 
 async function findProposals(connection, digits) {

@@ -65,6 +65,12 @@ function untilSays(page, selector, text) {
   return until(page, ([where, what]) => document.querySelector(where)?.textContent.includes(what), [selector, text]);
 }
 
+/** Waits until the focus is on an element that a selector names, and that has this text if one is given. */
+function untilFocused(page, selector, text) {
+  return until(page, ([where, what]) => document.activeElement.matches(where)
+    && (what ?? document.activeElement.textContent) === document.activeElement.textContent, [selector, text]);
+}
+
 /** The result of a method at a node that needs no token. */
 async function call(url, method, params) {
   const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params });
@@ -154,4 +160,4 @@ function run(test) {
   });
 }
 
-module.exports = { addAuthenticator, ask, assertReadable, call, inspect, open, openApplication, search, until, untilSays, run };
+module.exports = { addAuthenticator, ask, assertReadable, call, inspect, open, openApplication, search, until, untilFocused, untilSays, run };

@@ -2,7 +2,7 @@
 // The pages of blocks and transactions, on a chain that has halted and then goes on: node chain.js URL CHROMIUM PROFILE GIVEN LATE
 const assert = require('node:assert/strict');
 const fs = require('node:fs');
-const { ask, inspect, open, until, untilSays, run } = require('./browser.js');
+const { ask, inspect, open, search, until, untilSays, run } = require('./browser.js');
 
 const [url, executable, profile, givenJson, late] = process.argv.slice(2);
 const given = JSON.parse(givenJson);
@@ -38,6 +38,31 @@ async function checkRejections(page) {
   await folded.locator('summary').click();
   await folded.getByText('entry 2', { exact: true }).waitFor();
   await inspect(page, 'tx-256-calls');
+}
+
+/** The page has what the command prints. */
+async function checkFailedProposal(page) {
+  const [, id, reason, approvers] = /^proposal (\w+)$[^]*^status: +failed; (.+)\napproved: (.+)$/m.exec(given.proposal);
+  await search(page, id.slice(0, 8), 'main', id);
+  for (const text of [reason, `approved: ${approvers}`]) assert.ok((await says(page)).includes(text), await says(page));
+  await inspect(page, 'proposal-failed');
+}
+
+async function checkOpenProposal(page) {
+  const [, id] = /^proposal (\w+)$/m.exec(given.openProposal);
+  await visit(page, `#find/${id}`, 'approved: alice · missing: bob');
+  const printed = Array.from(given.openProposal.matchAll(/^(?:change|warning): +(.+)$/gm), ([, text]) => text);
+  assert.ok(printed.length >= 2, given.openProposal);
+  for (const text of printed) assert.ok((await says(page)).includes(text), `${text} is not in ${await says(page)}`);
+  await inspect(page, 'proposal-settings');
+}
+
+async function checkMember(page) {
+  const [, sequence, account] = /has the number (\d+)[^]*^account +(\w+)/m.exec(given.member);
+  await visit(page, '#member/alice', account);
+  assert.match(await says(page), new RegExp(`for governance.*Next requestnumber ${sequence}`));
+  await visit(page, '#evidence', 'Evidence');
+  await search(page, account, '#member', account);
 }
 
 async function checkData(page) {
@@ -123,6 +148,9 @@ async function checkPruned(page) {
 run(async () => {
   const { context, page, complaints } = await open(executable, profile, url);
   await checkRejections(page);
+  await checkFailedProposal(page);
+  await checkOpenProposal(page);
+  await checkMember(page);
   await checkData(page);
   await checkEmptyBlock(page);
   await checkWaiting(page);

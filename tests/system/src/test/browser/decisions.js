@@ -1,10 +1,37 @@
 'use strict';
-// The page of 26 decisions with all kinds of rules: node decisions.js URL CHROMIUM PROFILE RULES
+// The page of 26 decisions with all kinds of rules: node decisions.js URL CHROMIUM PROFILE PRINTED
 const assert = require('node:assert/strict');
-const { inspect, open, until, untilSays, run } = require('./browser.js');
+const { call, inspect, open, search, until, untilSays, run } = require('./browser.js');
 
-const [url, executable, profile, rules] = process.argv.slice(2);
+const [url, executable, profile, printedJson] = process.argv.slice(2);
+const printed = Object.entries(JSON.parse(printedJson));
 const OLDEST = `the oldest? ${'x'.repeat(100)}`;
+
+const ungrouped = (text) => text.replace(/(?<=\d),(?=\d{3})/g, '');
+const field = (output, name) => output.match(new RegExp(`^${name} +(.*)`, 'm'))[1];
+
+/** The page of a decision has the electors that the command prints, and the key and transaction of each vote and commitment. */
+async function checkDetails(page) {
+  for (const [topic, output] of printed) {
+    await page.goto(`${url}#decisions?topic=${topic}`);
+    await untilSays(page, '#decisions .single h3', topic);
+    const text = ungrouped(await page.locator('#decisions').textContent());
+    assert.ok(text.includes(field(output, 'electorate')), `the command prints ${output}, and the page ${text}`);
+    for (const [id] of output.matchAll(/[0-9a-f]{64}/g)) assert.ok(text.includes(id.slice(0, 8)), `${id} of ${output} is not in ${text}`);
+    if (['groups', 'secret'].includes(topic)) await inspect(page, `decision-${topic}`);
+  }
+}
+
+async function checkSearch(page) {
+  await search(page, await page.locator('#decisions a[href^="#find/"]').last().textContent(), '#member', 'alice');
+  await search(page, 'FILLER', '#find', '18 matches');
+  assert.equal(await page.locator('#find li a').count(), 18);
+  await call(url, 'system.quorum.open', { decision: 'alice/Budget-2027' });
+  for (const text of ['Budget-2027', 'ALICE/budget-2027', 'Decision budget']) {
+    await page.goto(`${url}#evidence`);
+    await search(page, text, '#decisions', 'alice/Budget-2027');
+  }
+}
 
 run(async () => {
   const { context, page, complaints } = await open(executable, profile, url);
@@ -12,9 +39,10 @@ run(async () => {
   const follow = (name) => page.locator('#decisions').getByRole('link', { name, exact: true }).click();
   const topics = () => page.locator('#decisions h3').allTextContents();
   await page.goto(`${url}#decisions`);
-  for (const [topic, rule] of Object.entries(JSON.parse(rules))) {
+  for (const [topic, output] of printed) {
+    const rule = field(output, 'quorum');
     const text = await card(topic).textContent();
-    assert.ok(text.replace(/(?<=\d),(?=\d)/g, '').includes(rule), `the command prints "${rule}", and the page "${text}"`);
+    assert.ok(ungrouped(text).includes(rule), `the command prints "${rule}", and the page "${text}"`);
   }
   assert.match(await card('secret').textContent(), /committing.*1 of 3 committed, 0 revealed.*commits until .*reveals until /);
   assert.match(await card('split').textContent(), /no consensus.*No value could reach the quorum/);
@@ -36,14 +64,9 @@ run(async () => {
   await follow('Newer');
   await untilSays(page, '#decisions', '3 to 14');
 
-  const search = async (text) => {
-    await page.locator('#search-text').fill(text);
-    await page.keyboard.press('Enter');
-  };
-  await search('filler-1');
+  await search(page, 'filler-1', '#decisions', 'All decisions');
   await until(page, () => location.hash === '#decisions?topic=filler-1');
-  await search('the oldest');
-  await untilSays(page, '#decisions', '1 vote');
+  await search(page, 'the oldest', '#decisions', '1 vote');
   assert.deepEqual(await topics(), [OLDEST]);
   await inspect(page, 'decision');
   await card(OLDEST).getByRole('button', { name: 'Show all' }).click();
@@ -55,6 +78,8 @@ run(async () => {
   await card(OLDEST).waitFor();
   await page.goto(`${url}#decisions?topic=never`);
   await untilSays(page, '#decisions', 'No decision has the topic never');
+  await checkDetails(page);
+  await checkSearch(page);
   assert.deepEqual(complaints, []);
   await context.close();
 });

@@ -1,7 +1,7 @@
 'use strict';
 // The dashboard of one of four validators, the last of which stops and returns as a Byzantine one: node network.js URL CHROMIUM PROFILE RECEIPT
 const assert = require('node:assert/strict');
-const { ask, call, inspect, open, openApplication, search, until, untilSays, run } = require('./browser.js');
+const { ask, call, inspect, open, openApplication, search, until, untilFocused, untilSays, run } = require('./browser.js');
 
 const [url, executable, profile, receipt] = process.argv.slice(2);
 const NAMES = ['alice', 'bob', 'charlie', 'dave'];
@@ -55,6 +55,48 @@ async function checkHealthy(page) {
   await until(page, () => document.querySelector('#rate-plot .bars')?.getAttribute('d').length > 0);
   await until(page, () => / m?s$/.test(document.querySelector('#latency').textContent));
   await inspect(page, 'healthy');
+}
+
+/** The link is replaced with each new leader. */
+async function checkTab(page) {
+  await page.evaluate(() => {
+    window.leader = document.querySelector('#round-place a');
+    window.leader.focus();
+  });
+  await until(page, () => !window.leader.isConnected);
+  await untilFocused(page, '#round-place a');
+  await page.keyboard.press('Tab');
+  await untilFocused(page, '#round ~ * a');
+}
+
+async function checkMargin(page) {
+  await untilSays(page, '#margin', 'One more failure can halt the chain.');
+  assert.equal(await page.locator('#margin').evaluate((line) => getComputedStyle(line).fontWeight), '600');
+}
+
+/** The page of the node was last seen before the halt. Not even its first frame may say what it said then. */
+async function checkBackDuringHalt(page) {
+  await untilSays(page, '#alarm', 'No quorum is in reach of this node');
+  await inspect(page, 'halted-elsewhere');
+  const first = await page.evaluate(() => new Promise((resolve) => {
+    addEventListener('hashchange', () => resolve([document.querySelector('#verdict').textContent, document.querySelector('#main').ariaBusy]));
+    location.hash = '#node';
+  }));
+  assert.deepEqual(first, ['No quorum is in reach of this node', 'true']);
+  await page.locator('#main:not([aria-busy])').waitFor();
+}
+
+async function checkPagesWithoutNode(page) {
+  for (const address of ['#blocks', '#block/1', `#tx/${'0'.repeat(64)}`, '#member/bob', '#evidence', '#find/bob', `#proposal/${'0'.repeat(64)}`,
+    '#logs', '#log/@shared', '#decisions']) {
+    await page.goto(new URL(address, url).href);
+    await untilSays(page, 'main:not([hidden])', 'This page needs the node');
+  }
+  await inspect(page, 'disconnected');
+  for (const address of ['#requests', '#requests/a/b/request/c']) {
+    await page.goto(new URL(address, url).href);
+    await page.locator('#alarm', { hasText: 'Disconnected from the node' }).waitFor();
+  }
 }
 
 /** A decision, from its opening by a vote to its result; what others call it stays text. */
@@ -180,6 +222,7 @@ run(async () => {
   assert.equal(answer.status(), 200);
   await untilSays(page, '#link', 'live');
   await checkHealthy(page);
+  await checkTab(page);
 
   // These blocks fill the strips, and more than a page of the list.
   await ask('stop dave');
@@ -187,6 +230,7 @@ run(async () => {
   await checkDecisions(page);
   await page.locator('#to-node').click();
   await checkDegraded(page);
+  await checkMargin(page);
 
   await ask('let dave equivocate');
   await checkBlocks(page);
@@ -196,12 +240,14 @@ run(async () => {
   // The evidence can be read while the node comes to notice the halt. It then says what is wrong, and who is missing.
   await ask('stop all others');
   await checkEvidence(page);
+  await checkBackDuringHalt(page);
   await page.locator('#to-node').click();
   await untilSays(page, '#verdict', 'No quorum is in reach of this node');
   await untilSays(page, '#findings', 'bob, charlie');
   await untilSays(page, '#link', 'no recent block');
   assert.equal(await page.locator('#health').getAttribute('data-level'), 'bad');
   await untilSays(page, '#tolerance-note', 'no quorum is connected');
+  assert.equal(await page.locator('#margin').isVisible(), false);
   assert.equal(await says(page, '#crashes'), '–');
   assert.equal(await rowOf(page, 'bob').locator('.connection').textContent(), 'not connected');
   await inspect(page, 'halted');
@@ -212,11 +258,15 @@ run(async () => {
   await ask('stop the node');
   await untilSays(page, '#link', 'disconnected');
   await untilSays(page, '#verdict', 'Disconnected from the node');
+  await checkPagesWithoutNode(page);
+  await page.goto(new URL('#block/1', url).href);
   await ask('start the node');
+  await untilSays(page, '#block', 'State root');
+  await page.locator('#to-node').click();
   await untilSays(page, '#link', 'no recent block');
   await untilSays(page, '#verdict', 'No quorum');
   assert.equal(await page.evaluate(() => window.same), true);
-  assert.equal(await says(page, '#views-title'), 'No view has ended since this node started');
+  await untilSays(page, '#views-title', 'No view has ended since this node started');
   // A browser itself complains of each connection that is refused.
   assert.deepEqual(complaints.filter((text) => !/ERR_CONNECTION_REFUSED|WebSocket connection to .* failed/.test(text)), []);
   assert.deepEqual(elsewhere, []);

@@ -1,7 +1,8 @@
 'use strict';
 // Somebody reads logs and blocks while the chain grows, at a node of its only validator: node reading.js URL CHROMIUM PROFILE
 const assert = require('node:assert/strict');
-const { call, inspect, open, search, until, untilSays, run } = require('./browser.js');
+const { createHash } = require('node:crypto');
+const { call, inspect, open, search, until, untilFocused, untilSays, run } = require('./browser.js');
 
 const [url, executable, profile] = process.argv.slice(2);
 const HOSTILE = '<img src=x onerror="window.hit=1">';
@@ -147,6 +148,119 @@ async function checkSearch(page) {
   await inspect(page, 'unknown');
 }
 
+async function checkPagerFocus(page) {
+  await append('paged', Array(45).fill({ data: 'an entry' }));
+  await visit(page, '#log/alice/paged');
+  await page.getByRole('link', { name: 'Older entries' }).press('Enter');
+  await untilShows(page, 25, 6);
+  await untilFocused(page, '#log a', 'Older entries');
+  await page.keyboard.press('Enter');
+  await untilShows(page, 5, 1);
+  await untilFocused(page, '#log a', 'Newer entries');
+  await page.getByLabel('Index to read from').fill('12');
+  await page.keyboard.press('Enter');
+  await untilShows(page, 12, 31);
+  await untilFocused(page, '[aria-label="Index to read from"]');
+}
+
+/** All these entries have a link to the same block. The link of the first leads to the address that is shown. */
+async function checkBackFocus(page) {
+  await visit(page, '#log/alice/paged?from=12');
+  await follow(page, 'Entry 12');
+  await entry(page, 14).locator('a[href^="#block/"]').press('Enter');
+  await untilSays(page, '#block', 'Certificate');
+  await page.goBack();
+  await untilFocused(page, '#log-entries > :nth-child(3) a[href^="#block/"]');
+}
+
+/** The list has ten transactions, so a new one pushes out the last. */
+async function checkRefreshFocus(page) {
+  for (let number = 0; number < 4; number++) await append('paged', [{ data: 'a transaction' }]);
+  await visit(page, '#blocks');
+  const last = '#recent-transactions tr:nth-child(10) a[href^="#tx/"]';
+  await page.locator(last).focus();
+  const old = await page.locator(last).getAttribute('href');
+  await append('paged', [{ data: 'one more' }]);
+  await page.locator(`a[href="${old}"]`).waitFor({ state: 'detached' });
+  await untilFocused(page, last);
+}
+
+async function checkRepeatedSearch(page) {
+  await search(page, 'late', '#find', 'Not found');
+  await append('late', [{ data: 'now it exists' }]);
+  await search(page, 'late', '#log', 'Log alice/late');
+}
+
+async function checkEntrySearch(page) {
+  await append('orders', [{ data: 'first' }, { id: 'Order(17)', entryKey: 'customer-9', data: 'second' }, { entryKeyHex: 'ff00', data: 'third' }]);
+  for (const [text, expected] of [
+    ['Order(17)', '?from=2'], ['id Order(17)', '?from=2'], ['orders Order(17)', '?from=2'], ['Entry 3 of alice/orders', '?from=3'],
+    ['CUSTOMER-9', `?key=${Buffer.from('customer-9').toString('hex')}`], ['key ff00', '?key=ff00'], ['Log alice/orders', ''],
+  ]) {
+    await visit(page, '#evidence');
+    await search(page, text, '#log', 'Log alice/orders');
+    assert.equal(new URL(page.url()).hash, `#log/alice/orders${expected}`);
+  }
+  await search(page, 'x'.repeat(2_000), '#find', 'Not found');
+  await append('late', [{ entryKey: 'customer-9', data: 'in another log' }]);
+  await search(page, 'customer-9', '#find', '2 matches');
+  await inspect(page, 'matches');
+}
+
+async function checkTokenForOneLog(context) {
+  const secret = 'the secret of a token for one log';
+  await call(url, 'token.create', { name: 'one-log', scopes: ['read:alice/orders'], sha256: createHash('sha256').update(secret).digest('hex') });
+  const page = await context.newPage();
+  await page.addInitScript((token) => sessionStorage.setItem('quorate.token', token), secret);
+  const received = [];
+  await page.exposeFunction('received', (message) => received.push(message));
+  await page.addInitScript(() => {
+    window.WebSocket = class extends WebSocket {
+      constructor(...given) {
+        super(...given);
+        this.addEventListener('message', ({ data }) => window.received(data));
+      }
+    };
+  });
+  await visit(page, '#find/customer-9');
+  await untilSays(page, '#log', 'Log alice/orders');
+  assert.match(page.url(), /#log\/alice\/orders\?key=/);
+  for (const text of ['late', 'alice']) await search(page, text, '#find', `Nothing here is named ${text}`);
+  await untilSays(page, '#find', 'only a part of the chain was searched');
+  await inspect(page, 'search-with-token');
+  assert.match(received.join(), /alice\/orders/);
+  assert.doesNotMatch(received.join(), /alice\/late|in another log/);
+  await visit(page, '#node');
+  await untilSays(page, '#why', 'permission denied');
+  await visit(page, '#member/alice');
+  await untilSays(page, '#member', 'Your token lacks the scope read');
+  await page.close();
+}
+
+/** The second entry of the batch is in the log already, so the positions in the batch are not those in the log. */
+async function checkBatch(page) {
+  const entries = Array.from({ length: 100 }, (_, number) => ({ id: `b-${number}`, data: `item ${number}` }));
+  await append('batches', [entries[1]]);
+  // log.appendBatch would stop before that entry.
+  const inHex = entries.map(({ id, data }) => ({ id, data: Buffer.from(data).toString('hex') }));
+  await call(url, 'module.call', { module: 'log', call: { batch: { log: 'alice/batches', entries: inHex } } });
+  await visit(page, '#log/alice/batches?from=90');
+  await entry(page, 90).getByRole('link', { name: 'transaction' }).click();
+  await untilFocused(page, '#transaction [aria-current]');
+  assert.match(await page.locator('#transaction [aria-current]').textContent(), /item 89/);
+  await until(page, () => {
+    const { left, top } = document.activeElement.getBoundingClientRect();
+    return document.activeElement.contains(document.elementFromPoint(left + 5, top + 5));
+  });
+  await inspect(page, 'batch');
+}
+
+async function checkTerms(page) {
+  await call(url, 'log.share', { log: 'terms', writers: [], retentionMillis: 86_400_000 });
+  await visit(page, '#log/alice/terms');
+  await untilSays(page, '#log', 'Writers: alice · Retention: at least 1 d, after which any writer may trim an entry · Revision 1');
+}
+
 run(async () => {
   const { context, page, complaints } = await open(executable, profile, url, [], { permissions: ['clipboard-read', 'clipboard-write'] });
   await page.goto(url);
@@ -154,6 +268,14 @@ run(async () => {
   await checkPaging(page);
   await checkControlClick(context, page);
   await checkSearch(page);
+  await checkPagerFocus(page);
+  await checkBackFocus(page);
+  await checkRefreshFocus(page);
+  await checkRepeatedSearch(page);
+  await checkEntrySearch(page);
+  await checkBatch(page);
+  await checkTerms(page);
+  await checkTokenForOneLog(context);
   assert.deepEqual(complaints, []);
   await context.close();
 });

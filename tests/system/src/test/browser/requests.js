@@ -373,8 +373,8 @@ run(async () => {
   await page.setViewportSize({ width: 390, height: 300 });
   for (const [address, next] of [['', '#other-requests li:last-child h3 a'], [`/${POLICY}/request/${RELEASE}`, '#earlier li:last-child a']]) {
     await page.goto(`${url}#requests${address}`);
-    // The list is that of the last visit until the node has answered.
-    if (address === '') await untilSays(page, '#other-requests', 'IN_EFFECT');
+    // The list is that of the last visit, and is marked as such, until the node has answered.
+    if (address === '') await untilSays(page, '#requests:not([aria-busy]) #other-requests', 'IN_EFFECT');
     await page.evaluate(() => addEventListener('click', () => { window.clickedAt = scrollY; }, { once: true }));
     await page.locator(next).click();
     const position = await page.evaluate(() => window.clickedAt);
@@ -387,7 +387,8 @@ run(async () => {
   await page.setViewportSize({ width: 1280, height: 900 });
 
   // The search finds a whole name.
-  for (const [text, where, title] of [[' "internal" ', '#request-name', 'Request internal'], ['remove-art', '#request-name', 'Amendment remove-art'], ['remove', '#find', 'Not found']]) {
+  for (const [text, where, title] of [[' "internal" ', '#request-name', 'Request internal'], ['Remove-Art', '#request-name', 'Amendment remove-art'],
+    [`Request ${RELEASE}`, '#request-name', `Request ${RELEASE}`], ['remove', '#find', 'Not found']]) {
     await page.locator('#search-text').fill(text);
     await page.keyboard.press('Enter');
     await untilSays(page, where, title);

@@ -1,7 +1,7 @@
 'use strict';
 // Validators that leave or stop, and proposals: node validators.js URL CHROMIUM PROFILE
 const assert = require('node:assert/strict');
-const { ask, inspect, open, until, untilSays, run } = require('./browser.js');
+const { ask, inspect, open, until, untilFocused, untilSays, run } = require('./browser.js');
 
 const [url, executable, profile] = process.argv.slice(2);
 
@@ -34,15 +34,26 @@ async function proposals(page) {
   await inspect(page, 'departures');
   const ids = () => page.locator('#proposals h3').allTextContents();
   const first = await ids();
-  await page.locator('#further-proposals').click();
+  await page.locator('#further-proposals').press('Enter');
   await untilSays(page, '#proposals-note', '13 to 14 of 14');
+  await untilFocused(page, '#earlier-proposals');
+  assert.match(await page.locator('#proposals [data-status=executed]').textContent(), /approved: \w+, \w+/);
   await untilSays(page, '#proposals', 'expel member dave');
   const second = await ids();
   assert.equal(new Set([...first, ...second].filter((id) => /^[0-9a-f]{64}$/.test(id))).size, 14);
-  assert.ok((await targets(page, '#proposals')).includes(`#find/${second[0]}`));
+  assert.ok((await targets(page, '#proposals')).includes(`#proposal/${second[0]}`));
   await inspect(page, 'further-proposals');
   await page.locator('#earlier-proposals').click();
   await untilSays(page, '#proposals-note', '1 to 12 of 14');
+
+  const link = page.locator('#proposals li', { hasText: 'also sets the stake of alice' }).locator('h3 a').first();
+  const id = await link.textContent();
+  await link.press('Enter');
+  await untilSays(page, '#proposal', id);
+  assert.match(await page.locator('#proposal').textContent(), /power \d+, quorum \d+ · approved: alice · missing: .* · expires .*Do not approve/);
+  await inspect(page, 'proposal-open');
+  await page.goBack();
+  await untilFocused(page, '#proposals a', id);
 }
 
 async function members(page) {

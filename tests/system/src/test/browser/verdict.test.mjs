@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { describeView, outlines, tally } from './participation.js';
-import { connectionOf, recentFaults, summarizeHealth, summarizeRound, summarizeUplink, takesEffect } from './verdict.js';
+import { connectionOf, recentFaults, summarizeHealth, summarizeMargin, summarizeRound, summarizeUplink, takesEffect } from './verdict.js';
 
 test('the banner has the headline of the node, and the colour of its most important finding', () => {
   const banner = (...levels) => summarizeHealth({ summary: 'Said by the node', findings: levels.map((level) => ({ level })) });
@@ -11,6 +11,14 @@ test('the banner has the headline of the node, and the colour of its most import
   assert.deepEqual(banner('critical', 'warning'), { level: 'bad', verdict: 'Said by the node', why: '' });
   assert.equal(banner('warning', 'info').level, 'warn');
   assert.equal(banner('info').level, 'good');
+});
+
+test('the banner says when the chain tolerates no further failure', () => {
+  const margin = (toleratedCrashes, ...notVoting) => summarizeMargin({ toleratedCrashes, notVoting, notConnected: [] });
+
+  assert.equal(margin(0, { index: 3 }), 'One more failure can halt the chain.');
+  assert.equal(margin(0), 'The failure of one validator can halt the chain.');
+  assert.deepEqual([margin(1, { index: 3 }), margin(undefined, { index: 3 })], ['', '']);
 });
 
 test('only a view without a certificate is said to be waiting, even if the state is older than the round', () => {

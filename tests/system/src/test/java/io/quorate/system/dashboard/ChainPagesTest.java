@@ -3,12 +3,15 @@ package io.quorate.system.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.json.Json;
+import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
+import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.cli.CommandResult;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.modules.log.LogCalls;
+import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
@@ -177,8 +180,8 @@ class ChainPagesTest {
                 .contains("\"data\":\"0xff\"", "\"data\":{\"hex\":\"ff\"}");
     }
 
-    @Test
-    void theLastApprovalOfAProposalThatFailsSaysSo() throws Exception {
+    /** Returns the id of a new proposal that has failed. */
+    private String failProposal() throws InterruptedException {
         Action.Builder stake = Action.newBuilder();
         stake.getSetStakeBuilder().setMember("nobody").setStake(5);
         OwnerAction approval = OwnerAction.newBuilder()
@@ -186,6 +189,26 @@ class ChainPagesTest {
                 .build();
         cluster.request("alice", approval);
         cluster.request("bob", approval);
+        cluster.awaitBlocks(1);
+        return Proposals.id(approval.getApprove()).toString();
+    }
+
+    /** Returns the id of an open proposal that replaces the settings of a module. */
+    private String proposeQuota() throws InterruptedException {
+        Action.Builder action = Action.newBuilder();
+        action.getSetParametersBuilder()
+                .addSettingsBuilder()
+                .setModule("kv")
+                .setSettings(
+                        KvProto.Settings.newBuilder().setMaxKeys(1_234).build().toByteString());
+        Proposal proposal = cluster.proposal(action.build());
+        cluster.request("alice", OwnerAction.newBuilder().setApprove(proposal).build());
+        return Proposals.id(proposal).toString();
+    }
+
+    @Test
+    void theLastApprovalOfAProposalThatFailsSaysSo() throws Exception {
+        failProposal();
 
         assertThat(output("tx list --module governance"))
                 .contains("alice  governance.ownerRequest  ok\n", "bob  governance.ownerRequest  proposal failed\n");
@@ -227,6 +250,9 @@ class ChainPagesTest {
     @Order(Integer.MAX_VALUE) // if it fails, the chain stays halted
     void thePagesShowEveryStateOfABlockAndATransaction() throws Exception {
         Path receipt = directory.resolve("page.receipt");
+        String proposal = output("proposal show " + failProposal());
+        String open = output("proposal show " + proposeQuota());
+        String member = output("member show alice");
         send(List.of(appendAsFirst()));
         cluster.stop("bob");
         List<Transaction> crowd = IntStream.range(0, 220)
@@ -237,6 +263,9 @@ class ChainPagesTest {
                 crowd.stream().map(alice::submit).toList();
         Transaction doomed = submitTooLate();
         ObjectNode given = Json.object()
+                .put("proposal", proposal)
+                .put("openProposal", open)
+                .put("member", member)
                 .put("texts", id(texts))
                 .put("conflict", id(conflict))
                 .put("conflictHeight", conflict.height().number())
@@ -368,19 +397,12 @@ class ChainPagesTest {
                                 Map.of("decision", "expired", "deadlineMillis", System.currentTimeMillis() + 2_000))
                         .has("result"));
 
-        ObjectNode rules = Json.object();
+        ObjectNode printed = Json.object();
         for (String topic : List.of("plurality", "supermajority", "groups", "lunch", "secret")) {
-            rules.put(
-                    topic,
-                    output("decision show " + topic)
-                            .lines()
-                            .filter(line -> line.startsWith("quorum "))
-                            .findFirst()
-                            .orElseThrow()
-                            .replaceFirst("quorum +", ""));
+            printed.put(topic, output("decision show " + topic));
         }
         try (BrowserScript script =
-                BrowserScript.start(directory, "decisions.js", alice.rpcUrl() + "/", rules.toString())) {
+                BrowserScript.start(directory, "decisions.js", alice.rpcUrl() + "/", printed.toString())) {
             script.awaitSuccess();
         }
     }

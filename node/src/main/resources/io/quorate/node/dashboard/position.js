@@ -27,10 +27,12 @@ function begin() {
   return history.state;
 }
 
-// A link to the address that is shown erases that id, and the address does not change.
-addEventListener("popstate", () => {
-  if (history.state === null && location.href === address) history.replaceState(visit, "");
-});
+// A link to the address that is shown erases that id. Firefox does not report it, so the next action of the user repairs it.
+for (const event of ["popstate", "click", "keydown"]) {
+  addEventListener(event, () => {
+    if (history.state === null && location.href === address) history.replaceState(visit, "");
+  });
+}
 
 /** The target of a pager differs from page to page, but its words do not. */
 const labelOf = (control) =>

@@ -65,7 +65,11 @@ async function checkTab(page) {
   });
   await until(page, () => !window.leader.isConnected);
   await untilFocused(page, '#round-place a');
-  await page.keyboard.press('Tab');
+  // The validators whose votes a view waits for are links too.
+  for (let presses = 0; await page.locator('#round :focus').count() > 0; presses++) {
+    assert.ok(presses < 20, 'Tab does not leave the round');
+    await page.keyboard.press('Tab');
+  }
   await untilFocused(page, '#round ~ * a');
 }
 

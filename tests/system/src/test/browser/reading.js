@@ -240,14 +240,14 @@ async function checkTokenForOneLog(context) {
 /** The second entry of the batch is in the log already, so the positions in the batch are not those in the log. */
 async function checkBatch(page) {
   const entries = Array.from({ length: 100 }, (_, number) => ({ id: `b-${number}`, data: `item ${number}` }));
-  await append('batches', [entries[1]]);
+  await append('batches', [entries[1], { data: 'another' }]);
   // log.appendBatch would stop before that entry.
   const inHex = entries.map(({ id, data }) => ({ id, data: Buffer.from(data).toString('hex') }));
   await call(url, 'module.call', { module: 'log', call: { batch: { log: 'alice/batches', entries: inHex } } });
   await visit(page, '#log/alice/batches?from=90');
   await entry(page, 90).getByRole('link', { name: 'transaction' }).click();
   await untilFocused(page, '#transaction [aria-current]');
-  assert.match(await page.locator('#transaction [aria-current]').textContent(), /item 89/);
+  assert.match(await page.locator('#transaction [aria-current]').textContent(), /item 88/);
   await until(page, () => {
     const { left, top } = document.activeElement.getBoundingClientRect();
     return document.activeElement.contains(document.elementFromPoint(left + 5, top + 5));

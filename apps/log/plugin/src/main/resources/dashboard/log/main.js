@@ -2,20 +2,18 @@
 
 import { blockLink } from "../blocks.js";
 import { code, html, link, memberLink, memberLinks, note, section, table, tableRow, wrapping } from "../dom.js";
-import { bytes, clip, count, duration, instant, whole } from "../format.js";
+import { bytes, clip, count, duration, instant, time, whole } from "../format.js";
 import { connection, every, showError } from "../main.js";
 import { addBuiltPages } from "../pages.js";
 import { keyed, withState } from "../patch.js";
 import { receiptButton, verifierLink } from "../receipts.js";
-import { addFinder } from "../search.js";
 import { fieldsOf, inline, valueBox } from "../text.js";
+import { addLogFinders } from "./find.js";
+import { ask, hexOf, isPrivate, MAX_KEY_BYTES, textOf } from "./reading.js";
 
 const LOGS = 50;
 const ENTRIES = 20;
-const MAX_KEY_BYTES = 1024;
 const SHOWN_KEY_LENGTH = 100;
-const SEARCHED_LOGS = 10_000;
-const PERMISSION_DENIED = -32007;
 const NAME = String.raw`((?:@|[\w.-]{1,64}/\+?)[\w.-]{1,64})`;
 
 /** The entries that were shown last, oldest first. They never change, so a refresh fetches only the others. */
@@ -23,8 +21,6 @@ let known = { log: "", entries: [] };
 /** The same for the entries with a key. `next` is where the search goes on. */
 let selected = { address: "", entries: [], next: undefined };
 let genesis;
-
-const isPrivate = (log) => log.includes("/+");
 
 /** What the address names, if it is one of these pages. */
 function route() {
@@ -40,29 +36,10 @@ function route() {
   return log && { page: "log", link, title: `Log ${log}`, log, ...(name && { [name]: Number(index) }) };
 }
 
-const ask = (method, params) => connection.find(method, { ...params, consistency: "stale" });
-
 /** A page is seen by whoever passes the screen, so it never asks for the plain text of a private log. */
 const askEntries = (params) => ask("log.read", isPrivate(params.log) ? { ...params, disclose: false } : params);
 
-async function build(wanted) {
-  try {
-    return { sections: [await builderOf(wanted)(wanted)] };
-  } catch (failure) {
-    if (failure.code !== PERMISSION_DENIED) throw failure;
-    return { sections: [lackOfScope(wanted.title, failure)] };
-  }
-}
-
-/** A token for logs may call only some of the methods that these pages need. */
-function lackOfScope(title, { message }) {
-  const advice = ", which the dashboard needs. To enter another token, open the dashboard in a new tab.";
-  return section(
-    title,
-    html("p", {}, "Your token lacks the scope ", code("read"), advice),
-    note(`The node answers: ${message}.`),
-  );
-}
+const build = async (wanted) => ({ sections: [await builderOf(wanted)(wanted)] });
 
 function builderOf({ page, key, transaction }) {
   if (page === "logs") return logList;
@@ -71,6 +48,7 @@ function builderOf({ page, key, transaction }) {
 }
 
 every(1000, addBuiltPages(route, build, showError), { onAllPages: true });
+addLogFinders();
 
 const refusal = (title, { missing }) => section(title, note(`The node answers: ${missing}.`));
 
@@ -104,9 +82,28 @@ function retention(log, millis) {
   return `at least ${duration(millis)}`;
 }
 
+/** As `quorate log show` has them. */
+function terms({ log, members, readers, generation, retentionMillis, expire, keptUntilMillis, revision }) {
+  const afterwards = expire ? ", after which the chain deletes an entry" : ", after which any writer may trim an entry";
+  const warning = "Earlier entries have a longer retention time, so no new entry can be deleted before";
+  return [
+    note(
+      "Writers: ",
+      ...(members.length === 0 ? ["nobody"] : memberLinks(members)),
+      ...(readers ? [" · Readers: ", ...memberLinks(readers), ` (generation ${whole(generation ?? 0)})`] : []),
+      ` · Retention: ${retention(log, retentionMillis)}${retentionMillis === undefined ? "" : afterwards}`,
+      revision === undefined ? "" : ` · Revision ${whole(revision)}`,
+    ),
+    keptUntilMillis === undefined ? "" : html("p", { class: "caution" }, `${warning} ${time(keptUntilMillis)}.`),
+  ];
+}
+
 /** With `from`, the entries from that index on, oldest first. Otherwise those up to `last` or the end, newest first. */
 async function entryList({ title, log, from, last }) {
-  const bounds = await askEntries({ log, from: Number.MAX_SAFE_INTEGER });
+  const [bounds, described] = await Promise.all([
+    askEntries({ log, from: Number.MAX_SAFE_INTEGER }),
+    ask("log.get", { log }),
+  ]);
   if (bounds.missing) return refusal(title, bounds);
   const { oldest, newest } = bounds;
   const ascends = from !== undefined;
@@ -125,6 +122,7 @@ async function entryList({ title, log, from, last }) {
   return section(
     title,
     html("p", { id: "log-note" }, size(bounds) + outside(bounds, from ?? last)),
+    ...(described.missing ? [] : terms(described.log)),
     isPrivate(log)
       ? note(
           "This log is private, so its entries are encrypted. A reader gets them with ",
@@ -261,18 +259,6 @@ function goForm(address, field, action, query) {
   return withState(`${address} ${action}`, form);
 }
 
-const hexOf = (text) =>
-  Array.from(new TextEncoder().encode(text), (byte) => byte.toString(16).padStart(2, "0")).join("");
-
-/** Nothing unless the bytes are UTF-8. */
-function textOf(hex) {
-  try {
-    return decodeURIComponent(hex.replace(/../g, "%$&"));
-  } catch {
-    return undefined;
-  }
-}
-
 /** A producer's number may have more digits than JavaScript reads from JSON. */
 const numberText = (sequence) => (Number.isSafeInteger(sequence) ? "" : "about ") + sequence;
 
@@ -349,28 +335,16 @@ async function goToTransaction({ title, log, transaction: index }) {
   const address = location.hash;
   const found = await ask("log.locate", { log, index });
   if (found.missing) return refusal(title, found);
-  if (location.hash === address) location.replace(`#tx/${found.txId}`);
+  const { calls } = await connection.find("tx.inspect", { id: found.txId });
+  const placed = calls?.[found.operation]?.result?.placed;
+  const field = placed === undefined ? "" : `&field=batch.entries.${positionIn(placed, index) + 1}`;
+  if (location.hash === address) location.replace(`#tx/${found.txId}?call=${found.operation + 1}${field}`);
   return "";
 }
 
-/** By a log's name, with or without its owner or @, which an index may follow. */
-addFinder(async (text) => {
-  const [, name, index] = /^(@?[\w./+-]+?)(?:[\s:#]+([1-9][\d,]{0,18}))?$/.exec(text.toLowerCase()) ?? [];
-  if (name === undefined) return [];
-  const names = [];
-  for (let page = { next: undefined }; names.length < SEARCHED_LOGS;) {
-    page = await ask("log.list", { after: page.next });
-    names.push(...(page.logs ?? []).map(({ log }) => log));
-    if (page.next === undefined) break;
-  }
-  const from = index?.replaceAll(",", "");
-  return names
-    .filter((log) =>
-      [log, log.replace(/^(@|.*\/)/, ""), log.replace(/^.*\+/, "")].some((form) => form.toLowerCase() === name),
-    )
-    .map((log) =>
-      from === undefined
-        ? { href: `#log/${log}`, text: `Log ${log}` }
-        : { href: `#log/${log}?from=${from}`, text: `Entry ${index} of ${log}` },
-    );
-});
+/** Where a new entry is in its batch, from 0. The entries that were in the log already got no new index. */
+function positionIn({ first, repeated = [] }, index) {
+  let position = index - Number(first);
+  for (const earlier of repeated) if ((earlier.position ?? 0) <= position) position++;
+  return position;
+}

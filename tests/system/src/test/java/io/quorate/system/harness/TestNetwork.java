@@ -155,9 +155,11 @@ public final class TestNetwork implements AutoCloseable {
                 "new",
                 "--upgrade=" + version.replace('=', '-'),
                 "--built-in=" + version,
+                "--at=1s",
+                "--force",
                 "--json");
         String id = Rpc.JSON.readTree(proposal).required("id").asString();
-        voters.stream().skip(1).forEach(voter -> asOwner(voter, "proposal", "approve", id));
+        voters.stream().skip(1).forEach(voter -> asOwner(voter, "proposal", "approve", "--force", id));
         for (TestNode node : nodes) {
             Await.until(
                     version + " at " + node.name(),

@@ -120,10 +120,16 @@ class EverySchemeTest {
         }
     }
 
-    /** Exchanges two neighbours of the list of hints: the same hints in another order. */
+    /** Exchanges two neighbours of the list of hints: the same hints in another order. Those of two polynomials can be equal. */
     private static void swapHints(Random random, byte[] signature) {
         int hints = signature.length - 61;
         int at = hints + random.nextInt(Math.max(1, signature[signature.length - 6] - 1));
+        while (signature[at] == signature[at + 1] && at > hints) {
+            at--;
+        }
+        while (signature[at] == signature[at + 1]) {
+            at++;
+        }
         byte first = signature[at];
         signature[at] = signature[at + 1];
         signature[at + 1] = first;

@@ -36,7 +36,8 @@ final class EnvelopesTarget implements FuzzTarget {
 
     /** Java refuses to encrypt under one key twice in a row. */
     private ByteString sealed(byte[] plain) {
-        byte[] salt = SampleBatches.salt(++sealings);
+        sealings++;
+        byte[] salt = SampleBatches.salt(sealings);
         return cipher(salt).seal(1, salt, new byte[0], plain);
     }
 

@@ -50,12 +50,13 @@ class MethodKindTest {
         var byOwner = DeclaredMethod.ALL.values().stream().collect(groupingBy(DeclaredMethod::owner));
         for (String owner : byOwner.keySet()) {
             String module = "sdk/java/" + (owner.equals(DeclaredMethod.PLATFORM) ? "client" : owner);
+            String folder = "io/quorate/" + (owner.equals(DeclaredMethod.PLATFORM) ? "" : "apps/" + owner + "/") + "client";
             String name = Character.toUpperCase(owner.charAt(0)) + owner.substring(1) + "MethodKinds";
             String cases =
                     lines(byOwner.get(owner), "case \"%s\" -> MethodKind.%s;").indent(12);
             assertUpToDate(
-                    Path.of("../..", module, "src/main/java/io/quorate", module, name + ".java"),
-                    String.format(Locale.ROOT, JAVA, "io.quorate." + module.replace('/', '.'), name, cases));
+                    Path.of("../..", module, "src/main/java", folder, name + ".java"),
+                    String.format(Locale.ROOT, JAVA, folder.replace('/', '.'), name, cases));
         }
     }
 

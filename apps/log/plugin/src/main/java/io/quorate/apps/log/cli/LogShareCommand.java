@@ -15,6 +15,7 @@ import io.quorate.cli.profiles.SavedSettings;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.log.LogAccess;
+import io.quorate.modules.log.LogCalls;
 import io.quorate.modules.log.LogModule;
 import io.quorate.modules.log.LogModuleV2;
 import io.quorate.modules.log.LogModuleV3;
@@ -159,7 +160,9 @@ final class LogShareCommand implements Callable<Integer> {
                         + " is only for a shared log, whose name begins with @:" + " an own log needs no proposal");
             }
         }
-        if (retention.equals(Optional.of("none"))) {
+        if (retention
+                .filter(text -> text.equals("none") || millis(text) > LogCalls.MAX_RETENTION.toMillis())
+                .isPresent()) {
             throw OperatorException.usage("--retention: the terms of an own log need a time, of up to 99y");
         }
         Optional<List<String>> writers = Optional.of(members).filter(given -> close || !given.isEmpty());

@@ -653,7 +653,7 @@ class LogCommandsTest {
             2 | log share bad --members alice --alice   | begins with @
             2 | log share bad --writers alice           | no retention time yet
             2 | log share bad --retention none          | need a time
-            1 | log share bad --retention 40000d        | 100 years
+            2 | log share bad --retention 100y          | of up to 99y
             1 | log share bad --writers nobody --retention 1h | no member nobody
             1 | log share bob/bad --retention 1h        | UNKNOWN_MEMBER
             2 | log share @shared --expire --alice      | with a retention time

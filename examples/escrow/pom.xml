@@ -10,7 +10,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Genesis names the jar by its hash, so the same sources must give the same jar. -->
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
-    <quorate.version>0.8.0-SNAPSHOT</quorate.version>
+    <quorate.version>0.8.0</quorate.version>
     <!-- Not newer than the Protobuf of that Quorate. -->
     <protobuf.version>4.36.2</protobuf.version>
   </properties>

@@ -12,12 +12,12 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>sdk-shaded</artifactId>
-      <version>0.8.0-SNAPSHOT</version>
+      <version>0.8.0</version>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>sdk-junit</artifactId>
-      <version>0.8.0-SNAPSHOT</version>
+      <version>0.8.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -9,7 +9,7 @@
     <!-- The parameters of an RPC method have the names of those of its function. -->
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <quorate.version>0.8.0-SNAPSHOT</quorate.version>
+    <quorate.version>0.8.0</quorate.version>
     <!-- Not newer than the Protobuf of that Quorate. -->
     <protobuf.version>4.36.2</protobuf.version>
   </properties>

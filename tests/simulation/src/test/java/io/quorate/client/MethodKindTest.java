@@ -50,7 +50,8 @@ class MethodKindTest {
         var byOwner = DeclaredMethod.ALL.values().stream().collect(groupingBy(DeclaredMethod::owner));
         for (String owner : byOwner.keySet()) {
             String module = "sdk/java/" + (owner.equals(DeclaredMethod.PLATFORM) ? "client" : owner);
-            String folder = "io/quorate/" + (owner.equals(DeclaredMethod.PLATFORM) ? "" : "apps/" + owner + "/") + "client";
+            String folder =
+                    "io/quorate/" + (owner.equals(DeclaredMethod.PLATFORM) ? "" : "apps/" + owner + "/") + "client";
             String name = Character.toUpperCase(owner.charAt(0)) + owner.substring(1) + "MethodKinds";
             String cases =
                     lines(byOwner.get(owner), "case \"%s\" -> MethodKind.%s;").indent(12);

@@ -55,7 +55,8 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs) {
             @Doc("the own log: MEMBER/NAME, or NAME for this node's member") @Values(min = 1, max = LogNames.MAX_LENGTH)
                     String log,
             @Doc("the other members that may append") List<String> writers,
-            @Doc("for how long nobody may delete a new entry, at most 36,500 days") @Values(min = 1) long retentionMillis,
+            @Doc("for how long nobody may delete a new entry, at most 36,500 days") @Values(min = 1)
+                    long retentionMillis,
             @Doc("whether the chain deletes an entry after that time") @Values(fallback = "false") boolean expire,
             @Doc(
                             "for a private log, the members that may read new entries, besides the owner and the writers. They are taken with the keys that they have published by now")

@@ -25,21 +25,28 @@ import tools.jackson.databind.JsonNode;
  * compatibility.md, Fixtures: this build reads what each release wrote. The script {@code record} says what that is.
  */
 @ParameterizedClass
-@ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"})
+@ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"})
 class CompatibilityTest {
     private static final String CHAIN = " --chain DIR/genesis.json";
 
     private final Path archive;
     private final boolean hasLog;
     private final boolean hasExportAndBackup;
+    private final boolean hasPrivateLogAndModule;
+
+    /** The options of whatever executes the chain's blocks. */
+    private final String rules;
 
     @TempDir
     private Path directory = Path.of("");
 
     CompatibilityTest(String release) {
         archive = Path.of("src", "test", "compatibility", release + ".tar.gz");
-        hasLog = !release.equals("0.3.0");
-        hasExportAndBackup = hasLog && !release.equals("0.4.0");
+        int minor = Integer.parseInt(release.split("\\.", -1)[1]);
+        hasLog = minor >= 4;
+        hasExportAndBackup = minor >= 5;
+        hasPrivateLogAndModule = minor >= 8;
+        rules = hasPrivateLogAndModule ? CHAIN + " --module DIR/metered.jar" : CHAIN;
     }
 
     @BeforeEach
@@ -64,14 +71,25 @@ class CompatibilityTest {
             assertThat(Cli.succeed(directory, "verify DIR/log.export" + CHAIN))
                     .containsSubsequence("placed", "shipped");
         }
+        if (hasPrivateLogAndModule) {
+            assertThat(Cli.succeed(directory, "verify DIR/sealed.receipt" + CHAIN))
+                    .contains("entries 1 to 2", "encrypted")
+                    .doesNotContain("EUR");
+            assertThat(Cli.succeed(directory, "verify DIR/disclosed.receipt --json" + CHAIN))
+                    .contains("120 EUR", "order-18", "reminder");
+            assertThat(Cli.succeed(directory, "verify DIR/disclosed.export" + CHAIN))
+                    .containsSubsequence("950 EUR", "120 EUR");
+            assertThat(Cli.succeed(directory, "verify DIR/metered.receipt" + CHAIN))
+                    .contains("match 18");
+        }
     }
 
     @Test
     void itsSnapshotSigningHistoryAndBackupAreImported() {
-        Cli.succeed(directory, "snapshot import --base-path DIR/restored --in DIR/state.snapshot" + CHAIN);
+        Cli.succeed(directory, "snapshot import --base-path DIR/restored --in DIR/state.snapshot" + rules);
         Cli.succeed(directory, "key protection import --base-path DIR/data --in DIR/history.json" + CHAIN);
 
-        assertThat(Cli.succeed(directory, "verify --base-path DIR/restored" + CHAIN))
+        assertThat(Cli.succeed(directory, "verify --base-path DIR/restored" + rules))
                 .startsWith("valid: ");
         if (hasExportAndBackup) {
             String restore = "key restore --in DIR/node.backup --dir DIR/new --passphrase-file DIR/passphrase";
@@ -81,11 +99,16 @@ class CompatibilityTest {
                 assertThat(directory.resolve("new").resolve(file)).hasSameBinaryContentAs(directory.resolve(file));
             }
         }
+        if (hasPrivateLogAndModule) {
+            for (String file : List.of("issuers.toml", "data/keystore/reader.json")) {
+                assertThat(directory.resolve("new").resolve(file)).hasSameBinaryContentAs(directory.resolve(file));
+            }
+        }
     }
 
     @Test
     void itsValidatorContinuesTheChainAndANewNodeExecutesAllBlocks() throws Exception {
-        assertThat(Cli.succeed(directory, "verify --base-path DIR/data" + CHAIN))
+        assertThat(Cli.succeed(directory, "verify --base-path DIR/data" + rules))
                 .startsWith("valid: ");
         String keys = " --base-path DIR/follower --passphrase-file DIR/passphrase";
         Cli.succeed(directory, "key generate --purpose node" + keys);
@@ -106,6 +129,11 @@ class CompatibilityTest {
             if (hasLog) {
                 assertThatTheLogContinues(new Rpc(rpc));
             }
+            if (hasPrivateLogAndModule) {
+                assertThatThePrivateLogContinues(new Rpc(rpc));
+                assertThat(Cli.succeed(directory, "call metered \"match\\u002019\"" + operator))
+                        .contains("19 order");
+            }
             String signed = " later --file DIR/app.bin --passphrase-file DIR/passphrase" + policy() + CHAIN + operator
                     + " --key-file DIR/approver/keystore/";
             Cli.succeed(directory, "request" + signed + "security.json");
@@ -118,7 +146,7 @@ class CompatibilityTest {
             try (NodeProcess follower = start(
                     "follower",
                     "--listen-addr 127.0.0.1 --port " + peers + keys + " --rpc-port " + port + " --bootnodes " + address
-                            + CHAIN)) {
+                            + rules)) {
                 long height = Rpc.JSON
                         .readTree(Cli.succeed(directory, "kv put last three --json" + operator))
                         .required("height")
@@ -150,6 +178,27 @@ class CompatibilityTest {
 
         JsonNode appended = shop.result("log.append", Map.of("log", "@orders", "data", "paid"));
         assertThat(appended.required("index").asLong()).isEqualTo(3);
+    }
+
+    /** The node still decrypts, for a JWT too, and the log remembers its keys and its producer. */
+    private void assertThatThePrivateLogContinues(Rpc node) throws Exception {
+        Rpc billing = node.with(token("billing"));
+        Map<String, Object> opening = Map.of("log", "+invoices", "producer", "importer", "session", "02".repeat(16));
+        assertThat(billing.result("log.openProducer", opening)
+                        .required("lastSequence")
+                        .asLong())
+                .isEqualTo(10);
+        JsonNode appended =
+                billing.result("log.append", Map.of("log", "+invoices", "data", "7 EUR", "entryKey", "order-17"));
+        assertThat(appended.required("index").asLong()).isEqualTo(3);
+
+        Rpc auditor = node.with(token("auditor"));
+        assertThat(auditor.result("log.read", Map.of("log", "validator-1/+invoices", "entryKey", "order-17"))
+                        .toString())
+                .containsSubsequence("950 EUR", "7 EUR")
+                .doesNotContain("120 EUR");
+        assertThat(auditor.answer("log.read", Map.of("log", "@orders")).toString())
+                .contains("error", "scope");
     }
 
     private Optional<String> token(String name) throws IOException {

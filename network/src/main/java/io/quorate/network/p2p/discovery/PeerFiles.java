@@ -217,7 +217,8 @@ public final class PeerFiles implements AutoCloseable {
         if (writer.isShutdown()) {
             return;
         }
-        writer.shutdownNow();
+        // Not shutdownNow: an interrupt would fail a write in progress.
+        writer.shutdown();
         try {
             if (!writer.awaitTermination(STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
                 LOG.warn("still writing known peers and bans: the disk is slow");

@@ -21,6 +21,8 @@ import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,6 +32,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -265,6 +268,38 @@ class PeerFilesTest {
                     .filteredOn(line -> line.startsWith("cannot write"))
                     .hasSize(1);
         }
+    }
+
+    @Test
+    void aStopLetsAWriteInProgressFinish() throws InterruptedException {
+        try (LogCapture log = new LogCapture("quorate.peers")) {
+            Run first = new Run();
+            first.book.learn(record(2), AddressRange.NONE);
+            Thread closing = Thread.ofPlatform().unstarted(first::close);
+            // The lock holds the periodic write up at its beginning.
+            synchronized (first.files) {
+                while (!isAwaited(first.files)) {
+                    Thread.sleep(20);
+                }
+                closing.start();
+                while (closing.isAlive() && closing.getState() != Thread.State.TIMED_WAITING) {
+                    Thread.onSpinWait();
+                }
+            }
+            closing.join();
+            first.files.save();
+
+            assertThat(log.lines()).noneMatch(line -> line.startsWith("cannot write"));
+        }
+        try (Run second = new Run()) {
+            assertThat(second.book.records()).containsExactly(record(2));
+        }
+    }
+
+    private static boolean isAwaited(Object lock) {
+        return Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false, 0))
+                .map(ThreadInfo::getLockInfo)
+                .anyMatch(awaited -> awaited != null && awaited.getIdentityHashCode() == System.identityHashCode(lock));
     }
 
     @Test

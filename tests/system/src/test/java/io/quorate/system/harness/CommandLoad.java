@@ -73,7 +73,10 @@ public final class CommandLoad implements BurstLoad {
         assertThat(succeed("kv get " + key, both)).isEqualTo(value);
         assertThat(succeed("kv get " + key + " --consistency linearizable", both))
                 .isEqualTo(value);
-        assertThat(succeed("tx " + id, both)).startsWith("EXECUTED: succeeded in block ");
+        // The put may share its transaction with appends that another load repeats.
+        assertThat(succeed("tx " + id, both))
+                .containsPattern("^EXECUTED: .*succeeded.* in block ")
+                .contains(value);
         String other = "tx " + "00".repeat(32);
         assertThat(Stream.of(" --expiry " + (System.currentTimeMillis() + 1_800_000), " --expiry 1", "")
                         .map(expiry -> run(other + expiry, both).status()))

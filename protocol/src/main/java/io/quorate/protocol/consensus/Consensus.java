@@ -127,6 +127,9 @@ public final class Consensus {
                 again |= simplex.tryNullify();
             }
         }
+        if (context.isStarted()) {
+            pacemaker.followNullify();
+        }
     }
 
     // ---- start

@@ -16,7 +16,7 @@ import java.util.List;
  */
 final class Pacemaker {
     private enum Mode {
-        /** The timer waits for the end of the block interval, or for a transaction. */
+        /** The timer waits for the end of the block interval, a transaction or a nullify vote. */
         IDLE,
         /** It runs for as long as a transaction waits for the leader. */
         EARLY,
@@ -89,6 +89,23 @@ final class Pacemaker {
         }
     }
 
+    /**
+     * Starts the timer if a validator has given up the view. This replica may have refused the transaction for which that one waits, and
+     * a nullification may need its vote. No transaction pays for the leader's block, so the vote counts only as a reminder there.
+     */
+    void followNullify() {
+        if (isIdle() && hasNullify()) {
+            start(Mode.RUNNING);
+            if (context.epoch().leads(context.epoch().current())) {
+                onReminded();
+            }
+        }
+    }
+
+    private boolean hasNullify() {
+        return context.view().tally().voters(VoteKind.NULLIFY).count() > 0;
+    }
+
     private void start(Mode started) {
         mode = started;
         startedAt = context.now();
@@ -120,7 +137,7 @@ final class Pacemaker {
 
     /** Stops an early timer for which nothing waits any more, since the leader then rightly waits. Returns whether it has. */
     private boolean stopIfNothingWaits() {
-        if (mode != Mode.EARLY) {
+        if (mode != Mode.EARLY || hasNullify()) {
             return false;
         }
         List<Block> inFlight = context.epoch().inFlight(context.tree());

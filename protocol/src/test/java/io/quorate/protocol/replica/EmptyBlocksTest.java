@@ -141,6 +141,23 @@ class EmptyBlocksTest {
     }
 
     @Test
+    void aNullifyVoteStartsTheTimerWithoutATransaction() {
+        Solo solo = after(own - 1).votes(Solo.nullifies(own - 1), chain.leader(own - 1) % 3 + 1);
+
+        assertThat(solo.deltas(5).cast()).doesNotContain(Solo.nullifies(own - 1));
+        assertThat(solo.deltas(1).cast()).contains(Solo.nullifies(own - 1));
+    }
+
+    @Test
+    void aNullifyVoteDrawsAnEmptyBlockFromTheLeaderNoSoonerThanAReminder() {
+        Solo solo = after(own).votes(Solo.nullifies(own), 1);
+        assertThat(proposals(solo)).isEmpty();
+        assertThat(solo.delays.get(new Timer.Grace(solo.round())))
+                .isEqualTo(Solo.delta().multipliedBy(2));
+        assertThat(proposals(solo.fire(Timer.Grace.class))).hasSize(1);
+    }
+
+    @Test
     void aTransactionWhoseBlockIsNotarizedButNotFinalStartsTheTimerAfterARoundTrip() {
         Solo solo = new Solo(chain, SELF).start();
         Block block = proposalWith(chain.transaction(1));

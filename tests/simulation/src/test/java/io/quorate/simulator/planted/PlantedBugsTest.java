@@ -236,7 +236,7 @@ class PlantedBugsTest {
         "BACKOFF_FALLS_AT_EACH_FINAL_BLOCK, TIMELY_FINALITY,     slow-fetch-1.plan",
         "WEIGHT_COLLAPSES,                  SEAT,                no-faults-629236425.plan",
         "TIMERS_DO_NOT_GROW,                TIMELY_FINALITY,     slow-disk-1.plan",
-        "STALE_TIMERS,                      SHORT_TIMERS,        no-faults-under-load-1.plan",
+        "STALE_TIMERS,                      NO_SPURIOUS_TIMEOUT, no-faults-under-load-1.plan",
         "LIVE_LEADERS_SKIPPED,              NO_SPURIOUS_TIMEOUT, no-faults-629236425.plan"
     })
     void aStoredPlanRevealsAFaultOfLiveness(PlantedBug bug, Invariant by, String plan) {

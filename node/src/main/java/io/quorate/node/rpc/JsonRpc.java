@@ -8,6 +8,7 @@ import io.quorate.node.metrics.RpcMetrics;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.port.StorageException;
+import io.quorate.storage.ClosedStoreException;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -419,8 +420,8 @@ public final class JsonRpc {
     /** Returns the error for the caller of a call that threw, and logs an unexpected exception. */
     public static RpcError internal(Throwable failure) {
         if (Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .anyMatch(StorageException.class::isInstance)) {
-            // The corruption is logged once, not for every request.
+                .anyMatch(cause -> cause instanceof StorageException || cause instanceof ClosedStoreException)) {
+            // Corruption is logged once, not for every request. A call that a stop has aborted may outlive the store.
             return RpcError.of(
                     ErrorCode.STORAGE_FAILED,
                     "this node cannot read the requested data from its disk: try another node");

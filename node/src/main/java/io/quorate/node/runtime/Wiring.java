@@ -73,6 +73,8 @@ final class Wiring {
         start(replica, consensusStart, resources);
         this.requestAdmissionRefresh = followState(resources.add(TimerThread.named("admission")), admission::refresh);
         new PeriodicChecks(this).start(events, resources);
+        // Added again, so that the checks end before the parts that they watch, and do not take the stop for a fault.
+        resources.add(events);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.quorate.storage.rocks;
 
 import io.quorate.protocol.port.StorageException;
+import io.quorate.storage.ClosedStoreException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
@@ -35,8 +36,8 @@ public final class BackgroundWriter {
         drain();
         try {
             write = CompletableFuture.runAsync(next, thread);
-        } catch (RejectedExecutionException e) {
-            throw new IllegalStateException(Database.CLOSED, e);
+        } catch (RejectedExecutionException _) {
+            throw new ClosedStoreException();
         }
         actions = write;
     }

@@ -3,6 +3,7 @@ package io.quorate.storage.rocks;
 import io.quorate.protocol.checkpoint.StateDisk.Change;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.storage.BasePath;
+import io.quorate.storage.ClosedStoreException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -102,7 +103,6 @@ public final class Database implements AutoCloseable {
     private static final long ARENA_BLOCK_BYTES = 256 << 10;
 
     private static final String INGESTED = "ingested";
-    static final String CLOSED = "the database is closed";
 
     private final Path directory;
     private final Deque<AutoCloseable> natives;
@@ -502,7 +502,7 @@ public final class Database implements AutoCloseable {
             open.readLock().lock();
             if (closed) {
                 open.readLock().unlock();
-                throw new IllegalStateException(CLOSED);
+                throw new ClosedStoreException();
             }
             batch = Optional.ofNullable(spareBatch.getAndSet(null)).orElseGet(WriteBatch::new);
         }
@@ -768,7 +768,7 @@ public final class Database implements AutoCloseable {
         /** Throws if this view or the database is closed. */
         public void requireOpen() {
             if (!views.contains(this)) {
-                throw new IllegalStateException("this view is closed");
+                throw closed ? new ClosedStoreException() : new IllegalStateException("this view is closed");
             }
         }
 
@@ -914,7 +914,7 @@ public final class Database implements AutoCloseable {
         lock.lock();
         try {
             if (closed) {
-                throw new IllegalStateException(CLOSED);
+                throw new ClosedStoreException();
             }
             return call.run();
         } catch (RocksDBException e) {

@@ -13,6 +13,7 @@ import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.tree.TreeNode;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.storage.ClosedStoreException;
 import io.quorate.storage.rocks.Column;
 import io.quorate.storage.rocks.Database;
 import io.quorate.storage.tree.TreeDamageException;
@@ -416,7 +417,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
 
     private void requireOpen() {
         if (writer.isShutdown()) {
-            throw new IllegalStateException("the database is closed");
+            throw new ClosedStoreException();
         }
     }
 

@@ -7,6 +7,7 @@ import io.quorate.protocol.tree.StateTree;
 import io.quorate.protocol.tree.TreeBuilder;
 import io.quorate.protocol.tree.TreeNode;
 import io.quorate.storage.BasePath;
+import io.quorate.storage.ClosedStoreException;
 import io.quorate.storage.files.FileDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -77,7 +78,7 @@ public final class TreeStore implements AutoCloseable {
     /** The newest tree. The caller must release it. */
     public synchronized StoredTree acquire() {
         if (closed) {
-            throw new IllegalStateException("the database is closed");
+            throw new ClosedStoreException();
         }
         current.retain();
         return current;

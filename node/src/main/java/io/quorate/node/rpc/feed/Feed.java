@@ -18,6 +18,7 @@ import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
+import io.quorate.storage.ClosedStoreException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -202,7 +203,7 @@ public final class Feed implements AutoCloseable {
                     }
                     reportProgress(subscriber, stale);
                 });
-            } catch (StorageException e) {
+            } catch (StorageException | ClosedStoreException e) {
                 subscriber
                         .peer()
                         .close(

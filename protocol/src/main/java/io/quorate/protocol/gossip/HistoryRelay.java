@@ -45,6 +45,9 @@ public final class HistoryRelay {
         /** For each validator, the last attempt of the asking process to which its answer was forwarded. */
         private final Map<PublicKey, Integer> answeredAttempts = new TreeMap<>();
 
+        /** This replica's last response to the asking process, for as long as that repeats its request. */
+        private Optional<Message.HistoryResponse> response = Optional.empty();
+
         private boolean cameFromAuthor;
         private int ticks;
         /** Whether this request has replaced another one of the same tick. */
@@ -97,6 +100,7 @@ public final class HistoryRelay {
         fresh.cameFromAuthor = byAuthor;
         if (known != null && known.query.started().equals(query.started())) {
             fresh.answeredAttempts.putAll(known.answeredAttempts);
+            fresh.response = known.response;
         }
         requests.put(query.validator(), fresh);
         Set<PeerId> to = receivers(author.get(), set, round);
@@ -145,11 +149,36 @@ public final class HistoryRelay {
         }
     }
 
+    /**
+     * Returns this replica's response to an earlier attempt if it says the same as this answer, and so saves a signature. It is of use only
+     * to a validator that is connected, because other nodes forward each response once.
+     */
+    public Optional<Message.HistoryResponse> earlierResponse(HistoryAnswer answer, ValidatorSet set) {
+        return Optional.ofNullable(requests.get(answer.query().validator()))
+                .flatMap(known -> known.response)
+                .filter(earlier -> earlier.answer()
+                        .equals(forAttempt(earlier.answer().query().attempt(), answer)))
+                .filter(earlier -> !askerOr(List.of(), earlier, set).isEmpty());
+    }
+
+    private static HistoryAnswer forAttempt(int attempt, HistoryAnswer answer) {
+        HistoryQuery query = answer.query();
+        return new HistoryAnswer(
+                new HistoryQuery(query.validator(), query.started(), attempt, query.above()),
+                answer.responder(),
+                answer.finalized(),
+                answer.complete(),
+                answer.votes());
+    }
+
     /** Sends this replica's own response towards the validator that asked. */
     public void respond(Message.HistoryResponse response, ValidatorSet set) {
-        // It counts as forwarded, because a cycle of peers may bring it back.
-        Optional.ofNullable(requests.get(response.answer().query().validator()))
-                .ifPresent(known -> known.take(response.answer()));
+        PendingRequest known = requests.get(response.answer().query().validator());
+        if (known != null) {
+            // It counts as forwarded, because a cycle of peers may bring it back.
+            known.take(response.answer());
+            known.response = Optional.of(response);
+        }
         askerOr(peers.all(), response, set).forEach(peer -> network.send(peer, response));
     }
 
@@ -162,7 +191,11 @@ public final class HistoryRelay {
 
     /** Ages the requests by one tick, and drops those of former validators. */
     public void onTick(ValidatorSet set) {
-        requests.values().forEach(known -> known.ticks++);
+        for (PendingRequest known : requests.values()) {
+            if (++known.ticks >= EXPIRY_TICKS) {
+                known.response = Optional.empty();
+            }
+        }
         requests.keySet().removeIf(validator -> set.indexOf(validator).isEmpty());
     }
 }

@@ -345,9 +345,14 @@ final class KeyGuard {
                     byOwnKey ? List.of() : consensus.state().votesOf(requester, query.above(), MAX_RESPONSE_VOTES);
             HistoryAnswer answer = new HistoryAnswer(
                     query, own, consensus.state().finalized(), votes.size() < MAX_RESPONSE_VOTES, votes);
-            epochSigner.sign(
-                    new SigningRequest.OfAnswer(answer),
-                    signature -> histories.respond(new Message.HistoryResponse(answer, signature), set()));
+            Consumer<Message.HistoryResponse> respond = response -> histories.respond(response, set());
+            histories
+                    .earlierResponse(answer, set())
+                    .ifPresentOrElse(
+                            respond,
+                            () -> epochSigner.sign(
+                                    new SigningRequest.OfAnswer(answer),
+                                    signature -> respond.accept(new Message.HistoryResponse(answer, signature))));
         });
     }
 

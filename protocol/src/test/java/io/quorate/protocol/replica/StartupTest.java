@@ -343,7 +343,10 @@ class StartupTest {
      * Delivers a history request of a validator that started at a given time, sent directly or through another peer.
      */
     private static void ask(Solo solo, int asker, PeerId through, BlockTime started, Round above) {
-        HistoryQuery query = new HistoryQuery(TestChain.signer(asker).publicKey(), started, 0, above);
+        ask(solo, asker, through, new HistoryQuery(TestChain.signer(asker).publicKey(), started, 0, above));
+    }
+
+    private static void ask(Solo solo, int asker, PeerId through, HistoryQuery query) {
         solo.from(
                 through,
                 new Message.HistoryRequest(
@@ -362,6 +365,27 @@ class StartupTest {
         }
 
         assertThat(solo.sent(Message.HistoryResponse.class).size()).isEqualTo(2);
+    }
+
+    /** The repetitions pile up while a replica is busy, and a slow signature for each of them would keep it busy. */
+    @Test
+    void aRepeatedHistoryRequestCostsASignatureOnlyIfTheAnswerHasChanged() {
+        Solo solo = new Solo(chain, 0).start();
+        BlockTime started = solo.clock;
+        for (int attempt = 0; attempt < 6; attempt++) {
+            if (attempt == 3) {
+                solo.votes(nullifies(1), 1);
+            }
+            Round above = attempt == 5 ? round(1) : Round.GENESIS;
+            ask(solo, 1, Solo.peer(1), new HistoryQuery(TestChain.signer(1).publicKey(), started, attempt, above));
+            ticks(solo, 1);
+        }
+        BlockTime restarted = started.plus(Duration.ofSeconds(1));
+        ask(solo, 1, Solo.peer(1), new HistoryQuery(TestChain.signer(1).publicKey(), restarted, 6, round(1)));
+
+        assertThat(solo.sent(Message.HistoryResponse.class))
+                .extracting(response -> response.answer().query().attempt())
+                .containsExactly(0, 0, 0, 3, 3, 5, 6);
     }
 
     /**

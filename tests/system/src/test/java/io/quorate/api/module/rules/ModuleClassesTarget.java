@@ -2,9 +2,11 @@ package io.quorate.api.module.rules;
 
 import static io.quorate.system.fuzz.Oracles.require;
 
+import io.quorate.api.module.runtime.Meter;
 import io.quorate.system.fuzz.FuzzTarget;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassHierarchyResolver;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +20,8 @@ import java.util.zip.ZipInputStream;
 public final class ModuleClassesTarget implements FuzzTarget {
     private static final String MODULE = "metered.MeteredModule";
     private static final String FILE = "metered/MeteredModule.class";
+    private static final ClassHierarchyResolver RUNTIME =
+            ClassHierarchyResolver.ofClassLoading(Meter.class.getClassLoader());
 
     private final Map<String, byte[]> jar = new TreeMap<>();
 
@@ -45,7 +49,11 @@ public final class ModuleClassesTarget implements FuzzTarget {
             // A node refuses the jar after any exception, since the JDK's parser finds damage only when a part is read.
             return false;
         }
-        ClassFile verifier = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(classes.resolver()));
+        // A jar cannot see the classes that the rewriting adds calls to, so its resolver does not know them.
+        ClassHierarchyResolver hierarchy =
+                type -> (type.packageName().equals(Meter.class.getPackageName()) ? RUNTIME : classes.resolver())
+                        .getClassInfo(type);
+        ClassFile verifier = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(hierarchy));
         require(
                 !verifier.verify(input).isEmpty()
                         || verifier.verify(code.classFile(MODULE).orElseThrow()).isEmpty(),

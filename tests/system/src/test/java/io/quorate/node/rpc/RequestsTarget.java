@@ -63,10 +63,9 @@ public final class RequestsTarget implements FuzzTarget {
         node.execute(node.chain());
         rpc = MethodsFixture.jsonRpc(node, Files.createTempDirectory(scratch, "node"), workers);
         for (String call : SETUP) {
-            require(
-                    Json.read(answer(request(call).getBytes(UTF_8)).join().orElseThrow())
-                            .has("result"),
-                    call + " succeeds");
+            JsonNode response =
+                    Json.read(answer(request(call).getBytes(UTF_8)).join().orElseThrow());
+            require(response.has("result"), call + " succeeds, but its response is " + response);
         }
         // From here on the chain stands still, so that a finding does not depend on earlier inputs.
         node.behave(transaction -> new FakeNode.Fate.Rejected(new Rejection("MEMPOOL_FULL", "no room")));

@@ -19,6 +19,7 @@ import io.quorate.system.fuzz.Oracles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -61,7 +62,9 @@ public final class RequestsTarget implements FuzzTarget {
     private void startNode() throws IOException {
         FakeNode node = new FakeNode().withModules(FuzzMembers.modules());
         node.execute(node.chain());
-        rpc = MethodsFixture.jsonRpc(node, Files.createTempDirectory(scratch, "node"), workers);
+        // The first call waits while the fuzzer instruments the classes that it loads.
+        RpcConfig config = RpcHarness.defaults().withCalls(RpcHarness.withFinalityTimeout(Duration.ofMinutes(1)));
+        rpc = MethodsFixture.jsonRpc(node, Files.createTempDirectory(scratch, "node"), workers, config);
         for (String call : SETUP) {
             JsonNode response =
                     Json.read(answer(request(call).getBytes(UTF_8)).join().orElseThrow());

@@ -130,9 +130,13 @@ final class Pacemaker {
         return Duration.ofNanos(delta().toNanos() * deltas());
     }
 
-    /** Returns whether less than half of the timer has passed. This asks the clock, because a long step delays the count. */
-    boolean isInFirstHalf() {
-        return isIdle() || startedAt.plus(viewTimer().dividedBy(2)).isAfter(context.now());
+    /**
+     * Returns whether less than half of the timer has passed, both since it started and since this leader began to build its block, which
+     * may have been earlier. This asks the clock, because a long step delays the count.
+     */
+    boolean isInFirstHalf(BlockTime buildingBegan) {
+        BlockTime since = isIdle() || startedAt.isAfter(buildingBegan) ? buildingBegan : startedAt;
+        return since.plus(viewTimer().dividedBy(2)).isAfter(context.now());
     }
 
     /** Stops an early timer for which nothing waits any more, since the leader then rightly waits. Returns whether it has. */

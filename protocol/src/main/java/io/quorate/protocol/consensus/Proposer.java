@@ -47,7 +47,7 @@ final class Proposer {
     /** The last round in which this replica could not propose. It keeps the failure from being reported twice. */
     private Round impossibleIn = Round.GENESIS;
 
-    private record Built(Round round, List<Transaction> transactions) {}
+    private record Built(Round round, BlockTime began, List<Transaction> transactions) {}
 
     /** What an attempt to build a block depends on. It searches the mempool and may execute, so an equal one is not repeated. */
     private record Attempt(
@@ -82,13 +82,14 @@ final class Proposer {
             return;
         }
         List<Transaction> proposed = awaited.get().transactions();
+        BlockTime began = awaited.get().began();
         awaited = Optional.empty();
         // consensus.md, Isolation: the senders of a rejected block become suspects. If this replica's own vote is
         // missing, its signer never answered and nobody has seen the block, so nobody is to blame. Nor is anybody
         // for a late rejection, which the timers of the others may have caused.
         if (certificate.kind() != VoteKind.NULLIFY) {
             transactions.accepted(certificate.round(), proposed);
-        } else if (state.own().containsKey(VoteKind.NOTARIZE) && state.isRejected() && pacemaker.isInFirstHalf()) {
+        } else if (state.own().containsKey(VoteKind.NOTARIZE) && state.isRejected() && pacemaker.isInFirstHalf(began)) {
             transactions.rejected(certificate.round(), proposed, context.now());
         }
     }
@@ -240,7 +241,7 @@ final class Proposer {
                 execution.work(),
                 block.header().bodySize());
         lastBuilt = Optional.of(block.header());
-        awaited = Optional.of(new Built(epoch.round(), block.transactions()));
+        awaited = Optional.of(new Built(epoch.round(), now, block.transactions()));
         return Optional.of(block);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verified;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -52,6 +53,22 @@ class RejectedProposalTest {
         assertThat(solo.replica().pending()).hasSize(SUBMITTERS);
     }
 
+    /** Transactions that expire soon start no timer, so the time in which the leader executes them passes before that runs. */
+    @Test
+    void aLeaderThatProposesBeforeItsTimerRunsCountsTheTimeSinceItsProposal() {
+        Solo solo = new Solo(chain, leader);
+        solo.clock = new BlockTime(56_000);
+        propose(solo);
+        assertThat(solo.cast()).hasSize(1);
+        assertThat(solo.isTimerRunning()).isFalse();
+        solo.clock = solo.clock.plus(Solo.delta().multipliedBy(3));
+
+        solo.votes(Solo.nullifies(1), third, fourth);
+
+        assertThat(solo.round()).isEqualTo(Solo.round(2));
+        assertThat(solo.replica().pending()).hasSize(SUBMITTERS);
+    }
+
     /** One validator is down, so a Byzantine one can make any view fail. The honest ones vote, and then time out. */
     @Test
     void byzantineValidatorThatDeniesAQuorumMakesNobodyASuspect() {
@@ -66,7 +83,11 @@ class RejectedProposalTest {
     }
 
     private Solo leaderThatProposed() {
-        Solo solo = new Solo(chain, leader).start();
+        return propose(new Solo(chain, leader));
+    }
+
+    private Solo propose(Solo solo) {
+        solo.start();
         solo.step(new Input.Submitted(IntStream.range(0, SUBMITTERS)
                 .mapToObj(number -> Verified.trusted(chain.transaction(TestChain.signer(100 + number), 0, new byte[1])))
                 .toList()));
